@@ -31,7 +31,7 @@ extension Replica {
       let number: Int64 = message.number
     {
       // A greeting of a peer that has not received anything from this node yet.
-      peers[index].acknowledge(number, byteCount: body.byteCount, hasUpdates: false)
+      peers[index].acknowledge(number, with: .probe, byteCount: body.byteCount)
     } else {
       // The message may be older than this incarnation, and its sender may have lost its updates
       // since. If the sender is current, it learns the incarnation from the answer and sends them
@@ -92,7 +92,14 @@ extension Replica {
   private mutating func apply(
     _ message: inout ReplicateMessage, in body: RawSpan, from index: Int, of table: inout LogTable
   ) -> Bool {
-    let hasUpdates: Bool = !message.parts.isEmpty
+    let content: Peer.Content =
+      if message.parts.isEmpty {
+        .probe
+      } else if message.isReturning {
+        .returnedData
+      } else {
+        .updates
+      }
     var remaining: [ReplicateMessage.Part] = []
     for part in message.parts {
       let isApplied: Bool =
@@ -102,8 +109,7 @@ extension Replica {
     }
     message.parts = remaining
     guard remaining.isEmpty, let number: Int64 = message.number else { return false }
-    peers[index].acknowledge(
-      number, byteCount: body.byteCount, hasUpdates: hasUpdates, isReturning: message.isReturning)
+    peers[index].acknowledge(number, with: content, byteCount: body.byteCount)
     return true
   }
 

@@ -2,16 +2,13 @@ import LogStore
 import MKPlatform
 
 extension Replica {
-  /// How many message numbers are reserved for each start.
-  private static var messageCountPerStart: Int64 { 1 << 32 }
-
   /// The number of the first message of this start.
   ///
   /// A journal that is restored from a backup repeats a start, so the number has a random part.
   private var firstMessageNumber: Int64 {
     guard startCount > 0 else { return 1 }
-    return Int64(startCount) * Self.messageCountPerStart + newIncarnation
-      % (Self.messageCountPerStart / 2)
+    return Int64(startCount) * ReplicationOptions.messageCountPerStart + newIncarnation
+      % (ReplicationOptions.messageCountPerStart / 2)
   }
 
   /// Replays a record of any node.

@@ -28,6 +28,9 @@ struct ReplicationOptions: Equatable, Sendable {
   /// It is small, so that one peer's backlog does not use up the time of the others.
   static let lastMessageByteCountMax: Int = 100_000
 
+  /// How many message numbers are reserved for each start.
+  static let messageCountPerStart: Int64 = 1 << 32
+
   /// A shorter message is cheap to repeat if its acknowledgement is lost.
   static let largeMessageByteCountMin: Int = 4_000
 
@@ -42,6 +45,8 @@ struct ReplicationOptions: Equatable, Sendable {
   /// The first and the longest time between two probes of a peer that does not answer.
   static let shortestProbeInterval: Int64 = 250_000_000
   static let longestProbeInterval: Int64 = 500_000_000
+  /// This many of the latest probes are measured if they are answered; they span the longest timeout.
+  static let measuredProbeCountMax: Int = 16
   /// For how long after a loss messages ask for an immediate acknowledgement.
   static let lossRecoveryTime: Int64 = 2_000_000_000
   /// After this long without updates, a peer is probed for its outstanding acknowledgements.

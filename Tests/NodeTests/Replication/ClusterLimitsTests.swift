@@ -48,7 +48,7 @@ import Testing
     #expect(isDead ? counts == [1, 1] : counts[1] <= counts[0] + 1)
   }
 
-  @Test func aLostAcknowledgementDoesNotMakeANodeRepeatItsRecords() {
+  @Test func aLostAcknowledgementDoesNotMakeANodeRepeatALargeMessage() {
     let cluster = ManualCluster(nodeCount: 2)
     cluster.deliver()
     cluster.expect(0, .send(letters(50_000), at: 0))
@@ -226,5 +226,31 @@ import Testing
     cluster.restart(1)
     cluster.deliver()
     cluster.expect(0, .poll(records: "[0,\(letters(200_000))]"))
+  }
+
+  @Test func aFullPeerIsSentLittleAndCatchesUpWhenItHasRoom() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.restart(1, logByteCountMax: 600_000)
+    cluster.deliver()
+    cluster.expect(0, .send(letters(200_000), at: 0))
+    cluster.deliver(milliseconds: 5_000)
+    let byteCount = cluster.deliver(milliseconds: 10_000).reduce(0) { $0 + $1.utf8.count }
+    #expect(byteCount <= 1_000_000)
+    cluster.restart(1)
+    cluster.deliver(milliseconds: 700)
+    cluster.expect(0, .poll(records: "[0,\(letters(200_000))]"))
+  }
+
+  @Test func theLossOfSmallMessagesDelaysNoRetransmission() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(0, .send("7", at: 0))
+    cluster.deliver(milliseconds: 10_000) { $0.contains("[0,7]") ? nil : $0 }
+    cluster.deliver(milliseconds: 200)
+    cluster.expect(1, .poll(records: "[0,7]"))
+    cluster.expect(0, .send(letters(200_000), to: "large", at: 0))
+    cluster.deliver(milliseconds: 50) { $0.utf8.count > 200_000 ? nil : $0 }
+    cluster.deliver(milliseconds: 700)
+    cluster.expect(1, .poll(key: "large", records: "[0,\(letters(200_000))]"))
   }
 }

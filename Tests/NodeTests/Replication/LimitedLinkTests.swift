@@ -16,8 +16,13 @@ import Testing
     /// The number of records that each sender has accepted.
     private var recordCount = 0
 
-    /// - Parameter senders: the nodes that accept sends, each for a key of its own.
-    init(bytesPerSecond: Int, senders: [Int], latency: Duration = .milliseconds(10)) throws {
+    /// - Parameters:
+    ///   - senders: the nodes that accept sends, each for a key of its own.
+    ///   - isShared: whether the messages under way share the speed, so that short ones overtake.
+    init(
+      bytesPerSecond: Int, senders: [Int], latency: Duration = .milliseconds(10),
+      isShared: Bool = false
+    ) throws {
       self.bytesPerSecond = bytesPerSecond
       self.senders = senders
       // Twenty records per second use half of the link.
@@ -27,14 +32,19 @@ import Testing
           on: clock, ClusterOptions(incarnation: Int64(seed >> 12)), states[name == "n0" ? 0 : 1])
       }
       network.latency = .constant(latency)
-      network.limitLinks(to: LimitedLink(bytesPerSecond: bytesPerSecond))
+      if isShared {
+        network.shareLinks(bytesPerSecond: bytesPerSecond)
+      } else {
+        network.limitLinks(to: LimitedLink(bytesPerSecond: bytesPerSecond))
+      }
       network.run(for: .seconds(3))
     }
 
     /// The bytes that the link from n0 has carried, divided by the payloads that n0 has accepted.
     var overhead: Double {
-      Double(network.limitedLinks[["n1", "n0"]]?.carriedByteCount ?? 0)
-        / Double(recordCount * payload.utf8.count)
+      let ordered = network.limitedLinks[["n1", "n0"]]?.carriedByteCount ?? 0
+      let shared = network.sharedLinks[["n1", "n0"]]?.carriedByteCount ?? 0
+      return Double(ordered + shared) / Double(recordCount * payload.utf8.count)
     }
 
     /// The number of records that the node with the fewest visible ones lacks from each sender.
@@ -72,6 +82,41 @@ import Testing
     pair.network.run(for: .seconds(1.5 * seconds + 1))
     #expect(pair.missingCount == 0)
     #expect(pair.overhead <= 1.2)
+  }
+
+  /// Probes overtake the long messages, which must not be repeated until they fill the link.
+  @Test(arguments: [500_000, 2_500_000], [[0], [0, 1]])
+  func aBurstCrossesALinkThatReorders(bytesPerSecond: Int, senders: [Int]) throws {
+    let pair = try Pair(bytesPerSecond: bytesPerSecond, senders: senders, isShared: true)
+    pair.load(seconds: 1)
+    let seconds = 6e6 / Double(bytesPerSecond)
+    for _ in 0..<Int(40 * seconds) { pair.send() }
+    pair.network.run(atMost: .seconds(4 * seconds + 2)) {
+      pair.missingCount == 0 || pair.overhead > 4
+    }
+    #expect(pair.missingCount == 0)
+    #expect(pair.overhead <= 4)
+  }
+
+  /// Each copy takes ten times as long as scattered losses would let it.
+  @Test func aBurstCrossesAVerySlowLinkThatReorders() throws {
+    let pair = try Pair(bytesPerSecond: 10_000, senders: [0], isShared: true)
+    for _ in 0..<200 { pair.send() }
+    #expect(pair.network.run(atMost: .seconds(300)) { pair.missingCount == 0 })
+  }
+
+  /// The round trip is longer than the time between two probes.
+  @Test func aLongRoundTripIsLearntUnderALightLoad() throws {
+    let pair = try Pair(bytesPerSecond: 100_000, senders: [0], latency: .seconds(1))
+    pair.network.run(for: .seconds(10))
+    let before = pair.network.serverMessageCount
+    for _ in 0..<50 {
+      pair.send()
+      pair.network.run(for: .seconds(4))
+    }
+    // A record takes three messages: itself, the peer's floor, and the acknowledgement of that.
+    #expect(pair.missingCount == 0)
+    #expect(pair.network.serverMessageCount - before <= 4 * 50)
   }
 
   @Test(arguments: speeds, [[0], [0, 1]])

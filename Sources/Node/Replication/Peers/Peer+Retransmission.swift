@@ -1,10 +1,11 @@
 import LogStore
 import MKPlatform
 
-// A message counts as lost only if it is overdue and the peer has acknowledged a later one, as in TCP's RACK
-// (RFC 8985). Its logs are then dirty again. A timeout alone proves nothing, because the message may be queued
-// on a slow link. The peer then gets only empty probes until it acknowledges something. On a link that keeps
-// the order, a probe arrives after all earlier messages, so only those that were really lost are sent again.
+// A message counts as lost only if it is overdue, the peer has acknowledged a later one, and its
+// `ReorderingWindow` has ended, as in TCP's RACK (RFC 8985). Its logs are then dirty again. A timeout alone
+// proves nothing, because the message may be queued on a slow link. The peer then gets only empty probes until
+// it acknowledges something. On a link that keeps the order, a probe arrives after all earlier messages, so a
+// message that is merely delayed is not sent again.
 
 extension Peer {
   /// Records that the peer has applied a message or a probe.
@@ -15,6 +16,9 @@ extension Peer {
     hasAcknowledged = true
     highestAcknowledged = max(highestAcknowledged, number)
     updateGreeting(acknowledged: number)
+    if let index: Int = unansweredProbes.firstIndex(where: { $0.number == number }) {
+      newlyAnsweredProbes.append(unansweredProbes.remove(at: index))
+    }
     guard let index: Int = sent.firstIndex(where: { $0.number == number }) else { return [] }
     let message: SentMessage = sent.remove(at: index)
     if !message.isLost { byteCountInFlight -= message.byteCount }
@@ -43,11 +47,26 @@ extension Peer {
   /// Returns when a message is overdue unless it has been acknowledged.
   func deadline(of message: SentMessage) -> Instant {
     var timeout: Int64 = message.isPrompt ? promptRoundTrip.timeout : roundTrip.timeout
-    if message.number < highestAcknowledged { return message.time.advanced(byNanoseconds: timeout) }
+    if isOvertaken(message) {
+      return max(message.time.advanced(byNanoseconds: timeout), reorderingWindow.end(for: message))
+    }
     // Without further updates, no later acknowledgement would reveal a loss.
     if !hasUpdates { timeout = min(timeout, promptRoundTrip.timeout + ReplicationOptions.idleTime) }
     return max(message.time, timeoutStart).advanced(byNanoseconds: timeout)
   }
+
+  /// Counts the messages as lost that were probed for or overtaken; a stopping node cannot wait for proof.
+  ///
+  /// If the peer has missed one of them, it can apply no later update of the same logs.
+  mutating func markDoubtfulMessagesLost(at now: Instant) {
+    let end: Int64 = max(highestAcknowledged, unansweredProbes.last?.number ?? 0)
+    for index in sent.indices where sent[index].number < end && !sent[index].isLost {
+      markLost(index, at: now)
+    }
+  }
+
+  /// Returns whether the peer has acknowledged a later message.
+  private func isOvertaken(_ message: SentMessage) -> Bool { message.number < highestAcknowledged }
 
   /// Learns from the acknowledgements that have arrived since the last tick.
   private mutating func processAcknowledgements(at now: Instant) {
@@ -55,12 +74,19 @@ extension Peer {
     timeoutStart = now
     for message in newlyAcknowledged { measure(message, acknowledgedAt: now) }
     newlyAcknowledged.removeAll()
-    let lifetime: Int64 = ReplicationOptions.lostMessageLifetime
-    sent.removeAll { $0.lossTime?.advanced(byNanoseconds: lifetime) ?? .distantFuture <= now }
+    // Several probes are under way if the round trip is long, and it may vary, so each of them is measured.
+    for probe in newlyAnsweredProbes {
+      promptRoundTrip.measure(Int64(clamping: now.since(probe.time)))
+    }
+    newlyAnsweredProbes.removeAll()
+    sent.removeAll { message in
+      guard let lossTime: Instant = message.lossTime else { return false }
+      return lossTime.advanced(byNanoseconds: ReplicationOptions.lostMessageLifetime) <= now
+    }
     if nextProbe != nil { endProbing(at: now) }
   }
 
-  /// Updates the round trips and the window for an acknowledged message.
+  /// Updates the round trips and the windows for an acknowledged message.
   private mutating func measure(_ message: SentMessage, acknowledgedAt now: Instant) {
     let time: Int64 = Int64(clamping: now.since(message.time))
     // A greeting would shorten the timeout of an idle node from the start, which doubles the
@@ -72,20 +98,21 @@ extension Peer {
     case (false, false): if isMeasured { roundTrip.measure(time) }
     case (false, true): if isMeasured { promptRoundTrip.measure(time) }
     }
-    // The message was late, not lost.
-    if message.isLost { lossRecoveryEnd = nil }
+    if message.isLost {
+      // The message was late, not lost.
+      lossRecoveryEnd = nil
+    } else if !message.parts.isEmpty {
+      reorderingWindow.narrow(to: message, acknowledgedAfter: time)
+    }
     windowByteCount = min(windowByteCount + message.byteCount, options.windowByteCountMax)
   }
 
-  /// Resumes the updates; what the peer has skipped in its answer is lost.
+  /// Resumes the updates; what the peer has skipped in its answer is overdue.
   private mutating func endProbing(at now: Instant) {
-    if let lastProbe, highestAcknowledged == nextNumber - 1 {
-      promptRoundTrip.measure(Int64(clamping: now.since(lastProbe)))
-    }
     nextProbe = nil
     lastProbe = nil
     isBacklogged = hasUpdates
-    expire(sent.indices.filter { sent[$0].number < highestAcknowledged }, at: now)
+    expire(sent.indices.filter { isOvertaken(sent[$0]) }, at: now)
   }
 
   /// Resumes the exchange at once if a message arrives after a loss in either direction.
@@ -107,12 +134,20 @@ extension Peer {
     expire(sent.indices.filter { sent[$0].time < end }, at: now)
   }
 
-  /// Counts overdue messages as lost if a later one is acknowledged, and otherwise has the peer probed.
+  /// Counts overdue messages as lost once their reordering window has ended, if they were overtaken.
+  ///
+  /// If none was overtaken, the peer is probed.
   private mutating func expire(_ indices: [Int], at now: Instant) {
     let overdue: [Int] = indices.filter { !sent[$0].isLost }
     guard nextProbe == nil, !overdue.isEmpty else { return }
-    let lost: [Int] = overdue.filter { sent[$0].number < highestAcknowledged }
-    guard !lost.isEmpty else { return nextProbe = now }
+    let overtaken: [Int] = overdue.filter { isOvertaken(sent[$0]) }
+    guard !overtaken.isEmpty else {
+      nextProbe = now
+      return
+    }
+    let lost: [Int] = overtaken.filter { reorderingWindow.end(for: sent[$0]) <= now }
+    guard !lost.isEmpty else { return }
+    reorderingWindow.widen(afterLosing: lost.map { sent[$0] })
     lossRecoveryEnd = now.advanced(byNanoseconds: ReplicationOptions.lossRecoveryTime)
     firstMeasuredNumber = nextNumber
     isBacklogged = true

@@ -34,6 +34,8 @@ struct ClusterPlan {
   var duplicationRate = 0.0
   /// The speed and the queue of each link, which stay limited after the other faults have ended.
   var link: LimitedLink?
+  /// Whether the messages under way share the link's speed instead of waiting in its queue.
+  var isLinkShared = false
   /// The mean time between two changes of the partitions; nil disables partitions.
   var partitionInterval: Duration?
   /// The duration of a node's occasional pauses; nil disables pauses.
@@ -105,6 +107,7 @@ struct ClusterPlan {
     let speed = load * random.pick([1, 4, 20]) / 2
     link = LimitedLink(
       bytesPerSecond: speed, queueByteCountMax: random.pick([speed / 10, speed, .max]))
+    isLinkShared = random.oneIn(4)
   }
 
   /// Draws a few kinds of outages, so that each kind is frequent in some plans.

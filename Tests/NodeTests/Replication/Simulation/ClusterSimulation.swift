@@ -56,7 +56,11 @@ final class ClusterSimulation {
     network.latency = plan.latency
     network.lossRate = plan.lossRate
     network.duplicationRate = plan.duplicationRate
-    if let link = plan.link { network.limitLinks(to: link) }
+    if let link = plan.link, plan.isLinkShared {
+      network.shareLinks(bytesPerSecond: link.bytesPerSecond)
+    } else if let link = plan.link {
+      network.limitLinks(to: link)
+    }
   }
 
   /// The broken rules; the first is the most likely cause of the others.
@@ -123,14 +127,18 @@ final class ClusterSimulation {
   /// If messages are so small that each carries one record and they are reordered, about one is
   /// applied per second, and a recovery sends all records three times. That gives the time limit.
   /// It ends earlier after two minutes without a new acknowledgement.
+  ///
+  /// A shared link gets ten minutes. A message may need 24 s by itself, and it finishes together with
+  /// the dozen copies that are sent while the reordering window grows.
   private func wait(until isDone: () -> Bool) -> Bool {
-    let end = network.time + .seconds(120 + 3 * requestCount)
+    let pauseMax = Duration.seconds(plan.isLinkShared ? 600 : 120)
+    let end = network.time + pauseMax + .seconds(3 * requestCount)
     var progress: [Int64] = []
     while network.time < end, states.map(\.acknowledgedFloorSum) != progress, !hasFailed,
       !isOverfull
     {
       progress = states.map(\.acknowledgedFloorSum)
-      if pass(min(.seconds(120), end - network.time), until: isDone) { return !hasFailed }
+      if pass(min(pauseMax, end - network.time), until: isDone) { return !hasFailed }
     }
     if isOverfull, checker.losses.hazard == nil {
       checker.fail(.everythingFitsEverywhere, "\(states.flatMap(\.errors))")
