@@ -30,6 +30,47 @@ import Testing
     cluster.expect(0, .list(#"["other"]"#, gives: #"{"other":7}"#))
   }
 
+  /// The node stops while it still probes, or soon after the answer to a probe.
+  @Test(arguments: [1, 20_000], [0, 100, 300, 600] as [Int64])
+  func aStopAfterAnOutageRepeatsWhatThePeerHasMissed(byteCount: Int, milliseconds: Int64) {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    for index in 0..<5 {
+      cluster.expect(0, .send(letters(byteCount), at: 2 * index))
+      cluster.deliver(milliseconds: 400) { _ in nil }
+    }
+    cluster.deliver(milliseconds: milliseconds)
+    expectSurvivalOfAStop(of: (0..<5).map { "[\(2 * $0),\(letters(byteCount))]" }, in: cluster)
+  }
+
+  /// The peer answers probes, but the record is lost until its reordering window is long.
+  @Test func aStopRepeatsAMessageThatAProbeHasOvertaken() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(0, .send(letters(200_000), at: 0))
+    cluster.deliver(milliseconds: 8_000) { $0.utf8.count > 200_000 ? nil : $0 }
+    cluster.inFlight = []
+    expectSurvivalOfAStop(of: ["[0,\(letters(200_000))]"], in: cluster)
+  }
+
+  @Test func aStopDoesNotRepeatAMessageThatIsMerelyInFlight() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(0, .send("7", at: 0))
+    cluster.wait(milliseconds: 10)
+    cluster.stop(0)
+    #expect(cluster.inFlight.count { $0.line.contains("[0,7]") } == 1)
+  }
+
+  /// Stops n0, restarts it without its data, and expects that n1 has these records.
+  private func expectSurvivalOfAStop(of records: [String], in cluster: ManualCluster) {
+    cluster.stop(0)
+    cluster.states[0].wipe()
+    cluster.restart(0)
+    cluster.deliver()
+    cluster.expect(1, .poll(records: records.joined(separator: ",")))
+  }
+
   @Test func theBacklogOfASilentPeerDoesNotDelayTheUpdatesForAnother() {
     let cluster = ManualCluster(nodeCount: 3)
     cluster.deliver()
@@ -91,15 +132,63 @@ import Testing
   /// The signals arrive while the node writes the first 4 MB: one is read, and one is in the pipe.
   @Test(.waiting) func aSecondSignalEndsTheSendingAfterTheCurrentMessage() throws {
     let node = try nodeThatWritesABacklog()
-    node.send(SIGTERM)
-    node.send(SIGINT)
+    signalTwice(node)
     try expectCompleteLines(of: node, fewerBytesThan: 2_500_000)
   }
 
-  /// Returns a node that has begun to send 24 MB to its peer.
-  private func nodeThatWritesABacklog() throws -> NodeProcess {
+  /// Each of two peers lacks a record of 2 MB, and the node is writing the first of these messages.
+  @Test(.waiting) func afterASecondSignalTheNodeBeginsNoMessageForAnyPeer() throws {
     let node = try NodeProcess(["--quiet"])
-    let payloads = Array(repeating: letters(100_000), count: 240)
+    let payloads = Array(repeating: letters(2_000_000), count: 4)
+    let incarnation = try greeting(of: node, accepting: payloads, peers: ["n1", "n2"])
+    for peer in ["n1", "n2"] { try answer(incarnation, of: node, from: peer) }
+    var readCount = 0
+    // The probes before the record are too short to fill this many reads.
+    let hasBegun = eventually {
+      node.readSlowly(byteCount: 1_000, pauseMicroseconds: 1_000, until: .now + 0.1) {
+        readCount += 1
+      }
+      return readCount >= 100
+    }
+    try #require(hasBegun)
+    signalTwice(node)
+    #expect(try node.readLines().count { $0.utf8.count > 2_000_000 } == 1)
+    try node.expectExit(0)
+  }
+
+  /// timeout(1) signals its child, and then its process group.
+  ///
+  /// The best of ten attempts counts, since a busy machine can delay a signal or the reader.
+  @Test(.waiting) func aSignalThatIsRepeatedAtOnceCountsAsOne() throws {
+    let isComplete = try (0..<10).contains { _ in
+      let node = try nodeThatWritesABacklog(recordCount: 60)
+      node.send(SIGTERM)
+      node.send(SIGINT)
+      return try node.readLines().contains { $0.contains("[118,") }
+    }
+    #expect(isComplete)
+  }
+
+  /// Sends two signals that count as two, and reads just enough meanwhile not to be stalled.
+  private func signalTwice(_ node: NodeProcess) {
+    node.send(SIGTERM)
+    func read() { node.readSlowly(byteCount: 100, pauseMicroseconds: 10_000, until: .now + 0.2) }
+    // The handler of the first signal replaces the input.
+    let input = "/proc/\(node.id)/fd/0"
+    let isHandled = eventually {
+      read()
+      let target = try? FileManager.default.destinationOfSymbolicLink(atPath: input)
+      return target?.hasPrefix("pipe") != true
+    }
+    #expect(isHandled)
+    read()
+    node.send(SIGTERM)
+  }
+
+  /// Returns a node that has begun to send records of 100 kB to its peer.
+  private func nodeThatWritesABacklog(recordCount: Int = 240) throws -> NodeProcess {
+    let node = try NodeProcess(["--quiet"])
+    let payloads = Array(repeating: letters(100_000), count: recordCount)
     try answer(try greeting(of: node, accepting: payloads), of: node)
     _ = try readLine(of: node, with: #""records":[[0,"#)
     return node
@@ -112,16 +201,20 @@ import Testing
     #expect(try node.expectExit(0) == "maelstrom-kafka: \(Self.report("n1"))\n")
   }
 
-  /// Starts n0 of two nodes, sends it records, and returns the incarnation with which it greets n1.
-  private func greeting(of node: NodeProcess, accepting payloads: [String]) throws -> Substring {
-    try write(#""type":"init","node_id":"n0","node_ids":["n0","n1"]"#, to: node)
+  /// Starts n0, sends it records, and returns the incarnation with which it greets n1.
+  private func greeting(
+    of node: NodeProcess, accepting payloads: [String], peers: [String] = ["n1"]
+  ) throws -> Substring {
+    try write(#""type":"init","node_id":"n0","node_ids":\#(["n0"] + peers)"#, to: node)
     for payload in payloads { try write(#""type":"send","key":"k","msg":\#(payload)"#, to: node) }
     return try #require(readLine(of: node, with: "replicate").firstMatch(of: /"session":(\d+)/)).1
   }
 
-  private func answer(_ incarnation: Substring, of node: NodeProcess) throws {
+  private func answer(_ incarnation: Substring, of node: NodeProcess, from peer: String = "n1")
+    throws
+  {
     let body = #""type":"replicate","session":9,"to":\#(incarnation),"floors":0,"acks":[1]"#
-    try write(body, from: "n1", to: node)
+    try write(body, from: peer, to: node)
   }
 
   private func write(_ body: String, from source: String = "c1", to node: NodeProcess) throws {

@@ -55,7 +55,7 @@ extension Host {
 package struct StopSignals: Sendable {
   /// When the first one arrived.
   let firstTime: Instant
-  /// Whether there has been more than one.
+  /// Whether the operator has repeated the request.
   let isRepeated: Bool
 }
 

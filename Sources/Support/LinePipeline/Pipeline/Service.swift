@@ -34,7 +34,7 @@ package protocol Service: ~Copyable, SendableMetatype {
   /// Fires the timers that are due at `now`.
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox)
 
-  /// Emits what should leave before the process exits; called after the last message is executed.
+  /// Emits the last messages to other nodes; called after the last message is executed.
   ///
   /// - Returns: whether that was all. Otherwise the outbox is written, and the call is repeated until the
   ///   `StopDeadline` has passed.

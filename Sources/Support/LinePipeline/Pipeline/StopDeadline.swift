@@ -18,7 +18,8 @@ struct StopDeadline {
 
   /// Returns whether the time is up, or a second signal has arrived.
   func hasPassed(on host: any Host) -> Bool {
+    if host.stopSignals?.isRepeated == true { return true }
     guard let end else { return false }
-    return end <= host.now || host.stopSignals?.isRepeated == true
+    return end <= host.now
   }
 }

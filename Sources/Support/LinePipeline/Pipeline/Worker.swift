@@ -25,9 +25,6 @@ package struct Worker: ~Copyable {
   /// A block of this size is worth waking another worker for: about 300 requests.
   private static var sharedByteCountMin: Int { 32 * 1024 }
 
-  /// Expendable lines are written in pieces of at least this size.
-  private static var pieceByteCountMin: Int { 64 * 1024 }
-
   private let stages: Stages
   private let host: any Host
   let service: AnyService
@@ -197,35 +194,38 @@ package struct Worker: ~Copyable {
     outbox.errors.removeAll()
   }
 
-  /// Writes what the service emits at the end of the input; the first part is written however late it is.
+  /// Writes what the service emits at the end of the input, until the stop deadline.
   private mutating func writeLastLines() {
     stopDeadline.start(at: host.now)
     var isDone: Bool
     repeat {
       startReplyDeadline()
-      isDone = service.emitLastLines(host.now, &outbox)
+      let now: Instant = host.now
+      isDone = service.emitLastLines(now, &outbox)
       if outbox.lines.count > 0 { needsPersisting = true }
+      writeExpendableLines(emittedAt: now)
       flush()
     } while !isDone && mayWriteToOtherNodes
   }
 
-  /// Persists the pending writes and writes the lines, but drops those that remain at the stop deadline.
-  private mutating func writeExpendableLines() {
+  /// Persists the pending writes and writes the lines one by one, but begins none after the stop deadline.
+  private mutating func writeExpendableLines(emittedAt time: Instant) {
     outbox.isExpendable = false
     persist()
     guard failure == nil else { return }
-    let count: Int = outbox.lines.count
     var start: Int = 0
-    while start < count, mayWriteToOtherNodes {
-      let leastEnd: Int = min(start + Self.pieceByteCountMin, count - 1)
-      let end: Int =
-        (LineFeed.firstPosition(in: outbox.lines.bytes, from: leastEnd) ?? leastEnd) + 1
+    while let feed: Int = LineFeed.firstPosition(in: outbox.lines.bytes, from: start),
+      mayWriteToOtherNodes
+    {
       let outcome: OutputOutcome = stages.writing.use(with: ticket) { _ in
-        host.write(outbox.lines.bytes.extracting(start..<end), before: replyDeadline)
+        host.write(outbox.lines.bytes.extracting(start..<feed + 1), before: replyDeadline)
       }
       handleIncompleteWrite(outcome)
-      if let signals: StopSignals = host.stopSignals { stopDeadline.start(at: signals.firstTime) }
-      start = end
+      if let signals: StopSignals = host.stopSignals {
+        // The time that replies have taken since the signal does not count.
+        stopDeadline.start(at: max(signals.firstTime, time))
+      }
+      start = feed + 1
     }
     outbox.removeLines()
   }
@@ -318,7 +318,7 @@ package struct Worker: ~Copyable {
     service.fireTimers(now, &outbox)
     timerDeadline = service.nextDeadline()
     needsPersisting = true
-    if outbox.isExpendable { writeExpendableLines() }
+    if outbox.isExpendable { writeExpendableLines(emittedAt: now) }
     flush()
     return true
   }

@@ -26,7 +26,12 @@ enum Signals {
   /// Whether a signal has ended the input, so that the node exits once its pending replies are written.
   static var hasEndedInput: Bool { isEnding.load(ordering: .acquiring) }
 
-  /// The monotonic time of the first SIGTERM or SIGINT, in nanoseconds, and the number of these signals.
+  /// A signal that follows the first one sooner than this belongs to the same request to stop.
+  ///
+  /// timeout(1), for example, signals both its child and its process group.
+  private static var repeatNanosecondsMin: UInt64 { 100_000_000 }
+
+  /// The monotonic time of the first SIGTERM or SIGINT, in nanoseconds, and the number of requests to stop.
   private static let firstTime: Atomic<UInt64> = Atomic(0)
   private static let count: Atomic<Int> = Atomic(0)
 
@@ -59,8 +64,11 @@ enum Signals {
 
   /// Runs in the handler of SIGTERM and SIGINT.
   private static func stop() {
-    if count.load(ordering: .relaxed) == 0 {
-      firstTime.store(MonotonicClock.now.nanoseconds, ordering: .relaxed)
+    let now: Instant = MonotonicClock.now
+    if let earlier: StopSignals = received {
+      guard now.since(earlier.firstTime) >= repeatNanosecondsMin else { return }
+    } else {
+      firstTime.store(now.nanoseconds, ordering: .relaxed)
     }
     count.add(1, ordering: .releasing)
     endInput()

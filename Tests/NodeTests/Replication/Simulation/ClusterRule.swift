@@ -48,7 +48,10 @@ enum ClusterRule: String, CaseIterable {
   var sentences: [String] {
     switch self {
     case .recordsBecomeVisible:
-      ["Every acknowledged record can be polled at every node", "When its input ends"]
+      [
+        "Every acknowledged record can be polled at every node", "When its input ends",
+        "This includes what a peer may have missed",
+      ]
     case .nodesAgreeOnOneOrder: ["Every node returns each record once"]
     case .nothingAppearsBehindAPoll:
       [
@@ -66,7 +69,8 @@ enum ClusterRule: String, CaseIterable {
     case .journalsReplay: ["A node can always restart from its own journal"]
     case .stopsAreReported:
       [
-        "It stops sending after about two seconds", "If a peer has not acknowledged",
+        "The node stops sending after about two seconds", "It then completes the message",
+        "A signal within 0.1 s", "If a peer has not acknowledged",
         "Without one, data that reaches no peer",
         "To replace a disk", "Wait until all nodes show", "Move the clients away", "Stop the node",
       ]
