@@ -107,6 +107,24 @@ extension UniqueIDsHistory {
     }
   }
 
+  /// Neither a clock nor chance gives two nodes this many equal ids in a row.
+  private static var sequenceCountMin: Int { 5 }
+
+  /// Whether the first ids of two nodes are equal, one by one, and change with each request.
+  ///
+  /// - Complexity: O(operations).
+  package func beginAlike(_ node: UInt16, _ otherNode: UInt16) -> Bool {
+    func firstOperations(on node: UInt16) -> [UniqueIDsOperation] {
+      Array(
+        operations.lazy.filter { $0.outcome == .ok && $0.node == node }
+          .prefix(Self.sequenceCountMin))
+    }
+    let first: [UniqueIDsOperation] = firstOperations(on: node)
+    return first.count == Self.sequenceCountMin
+      && first.elementsEqual(firstOperations(on: otherNode), by: haveEqualIDs)
+      && !zip(first, first.dropFirst()).contains(where: haveEqualIDs)
+  }
+
   /// Whether the node of two operations with the same id returned a different one between them.
   ///
   /// - Complexity: O(later - earlier).

@@ -45,6 +45,8 @@ package enum Symptom: Sendable {
   case first
   /// It directly follows an equal one.
   case repeated
+  /// Two nodes returned the same values in the same order.
+  case sameSequence
   /// One reply lists it twice.
   case storedTwice
   /// Its position differs from one reply to another.

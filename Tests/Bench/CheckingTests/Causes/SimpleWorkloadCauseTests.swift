@@ -45,7 +45,14 @@ struct SimpleWorkloadCauseTests {
     let name = "duplicated"
     CauseCase.check(
       [
-        CauseCase(name, ids("1", "1", nodes: [0, 1]), [], "node's name"),
+        CauseCase(name, ids("1", "1", nodes: [0, 1]), [], "node's name", "too few random bits"),
+        CauseCase(
+          name, ids("7", "4", "9", "8", "2", "3", "5", "6", "1", "9", nodes: [0, 1]), [],
+          "node's name", "from a clock"),
+        // Equal sequences come from counters.
+        CauseCase(
+          name, ids("1", "1", "2", "2", "3", "3", "4", "4", "5", "5", nodes: [0, 1]), [],
+          "node's name"),
         CauseCase(name, ids("1", "1", "1"), [], "does not change"),
         CauseCase(name, ids("1", "2", "1"), [.restarts], "wraps around", "killed"),
         CauseCase(name, ids("1", "1", "2", nodes: [0, 0, 1]), [.restarts], "clock", "killed"),
@@ -147,9 +154,17 @@ struct SimpleWorkloadCauseTests {
         CauseCase("invented", first([0, 1, nil]), [], "wraps"),
         CauseCase("duplicated", first([0, 0, 0, 1]), [], "begins with zeros", "without a check"),
         CauseCase("duplicated", first([0, 1, 1]), [], "without a check"),
-        CauseCase("duplicated", first([0, 0]), [], "without a check"),
-        CauseCase("duplicated", first([0, 0, 1]), [], "without a check"),
+        CauseCase("duplicated", first([0, 0]), [], "begins with zeros", "without a check"),
+        CauseCase("duplicated", first([0, 0, 1]), [], "begins with zeros", "without a check"),
+        CauseCase("duplicated", first([0, 1, 0]), [], "begins with zeros", "without a check"),
+        CauseCase(
+          "duplicated", first([0, 0, 0, 0, 0, 1, 1]), [], "begins with zeros", "without a check"),
         CauseCase("duplicated", first([0, 0, 1, 1]), [], "without a check"),
+        CauseCase("duplicated", first([1, 0, 0]), [], "without a check"),
+        // A later read shows that every value is stored twice.
+        CauseCase(
+          "duplicated", SetRun().add(0).read(0, [0, 0]).add(0).read(0, [0, 0, 1, 1]).judge(), [],
+          "without a check"),
       ], cover: SetAnomaly.self)
     #expect(remote.followOns == ["not-converged": "lost"])
     #expect(forgotten.followOns == ["read-went-back": "lost"])
@@ -175,13 +190,19 @@ struct SimpleWorkloadCauseTests {
         CauseCase(name, racing.judge(), [], "without a lock", "does not hold", applied),
         CauseCase(name, RegisterRun().write(0, 1).cas(0, 3, 2).judge(), [], "does not hold"),
         CauseCase(
-          name, RegisterRun().write(0, 1).write(0, 2, .fail).read(0, 2).judge(), [], "refused"),
+          name, RegisterRun().write(0, 1).write(0, 2, .fail).read(0, 2).judge(), [], "refused",
+          "changes the value"),
         CauseCase(
-          name, RegisterRun().write(0, 2, key: 1).write(0, 1).read(0, 2).judge(), [], "another key"),
+          name, RegisterRun().write(0, 2, key: 1).write(0, 1).read(0, 2).judge(), [], "another key",
+          "changes the value"),
+        CauseCase(
+          name, RegisterRun().write(0, 3, key: 1).write(0, 1).cas(0, 3, 2).judge(), [],
+          "does not hold"),
         CauseCase(name, RegisterRun().read(0, 0).judge(), [], "error 20"),
         CauseCase(name, RegisterRun().write(0, 0, key: 1).read(0, 0).judge(), [], "error 20"),
         CauseCase(name, RegisterRun().cas(0, 1, 0, .fail).read(0, 0).judge(), [], "error 20"),
-        CauseCase(name, RegisterRun().write(0, 1).read(0, 0).judge(), [], "changes the value"),
+        CauseCase(
+          name, RegisterRun().write(0, 1).read(0, 0).judge(), [], "changes the value", applied),
         CauseCase(name, RegisterRun().write(0, 1).read(0, 7).judge(), [], "changes the value"),
         CauseCase(
           "null-read", RegisterRun().write(0, 1).read(1, nil).judge(), [], "asking the others",

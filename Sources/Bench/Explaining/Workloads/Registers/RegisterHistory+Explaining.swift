@@ -56,14 +56,20 @@ extension RegisterHistory: ExplainedHistory {
     let writes: RegisterWrites = RegisterWrites(seenBy: number, in: self)
     let isAlone: Bool = shown.count == 1
     var symptoms: Set<Symptom> = last.kind == .compareAndSet ? [.compareAndSet] : []
-    if last.kind == .read, !writes.isKeyWritten,
-      Symptom.ofUnwritten(name(last.readValue)) == .placeholder
-    {
+    let isDefault: Bool =
+      last.kind == .read && Symptom.ofUnwritten(name(last.readValue)) == .placeholder
+    if isDefault, !writes.isKeyWritten {
       // Clients write 0 too, so some other key or refused write nearly always has it.
       if isAlone { return [.placeholder] }
       symptoms.insert(.placeholder)
     }
-    if writes.isOnOtherKey, isAlone { symptoms.insert(.misplaced) }
+    if last.kind == .read, isAlone {
+      // Clients write few distinct values, so a changed one is likely to occur elsewhere too.
+      symptoms.insert(.malformed)
+      if writes.isOnOtherKey { symptoms.insert(.misplaced) }
+      // A node that lacks the write may answer with a default value.
+      if isDefault { symptoms.insert(.stale) }
+    }
     if writes.isOnKey, !isAlone { symptoms.insert(.stale) }
     if let time: Int64 = writes.lastRefused, isAlone || time >= operations[shown[0]].invoked {
       symptoms.insert(.refused)

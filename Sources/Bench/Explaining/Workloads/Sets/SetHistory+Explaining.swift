@@ -67,7 +67,7 @@ extension SetHistory: ExplainedHistory {
       return Example(
         summary: "A read by \(client(read)) on \(node(read)) lists a value more than once.",
         evidence: [Evidence(read, .reply(list, .element(index)), "this is in the list already")],
-        symptoms: Self.isPadded(entries(of: read, in: replies)) ? [.placeholder] : [])
+        symptoms: mayBePadded(read, in: replies) ? [.placeholder] : [])
     case .nothingStable:
       let okCount: Int = summary.counts[Int(SetOperationKind.add.rawValue)].ok
       let sent: String = addCount == 1 ? "1 value was" : "\(addCount) values were"
@@ -98,14 +98,28 @@ extension SetHistory: ExplainedHistory {
       symptoms: symptoms)
   }
 
-  /// Whether a list is half zeros, as when it is created with its final length and then appended to.
+  /// Whether the node of a read may have created its list with a length, and so with zeros.
   ///
-  /// The first value of every run is 0, so two zeros alone may be an ordinary duplicate.
-  private static func isPadded(_ list: [[UInt8]]) -> Bool {
-    let zeroCount: Int = list.prefix { $0 == [UInt8(ascii: "0")] }.count
-    let values: ArraySlice<[UInt8]> = list.suffix(list.count / 2)
-    return list.count > 2 && list.count % 2 == 0 && zeroCount >= values.count
-      && Set(values).count == values.count
+  /// The first value of every run is 0, so the first duplicate of any node may be a zero. The node's last read
+  /// shows whether other values are repeated as often.
+  private func mayBePadded(_ read: Int, in replies: (any RecordedLines)?) -> Bool {
+    let last: Int? = operations.indices.last { number in
+      let other: Operation<SetDetail> = operations[number]
+      return other.kind == .read && other.outcome == .ok && other.node == operations[read].node
+    }
+    return ![read, last ?? read].contains { Self.rulesOutPadding(entries(of: $0, in: replies)) }
+  }
+
+  /// Whether a list cannot have begun with zeros that no client added; one that was not recorded shows nothing.
+  private static func rulesOutPadding(_ list: [[UInt8]]) -> Bool {
+    guard !list.isEmpty else { return false }
+    let zero: [UInt8] = [UInt8(ascii: "0")]
+    let leadingCount: Int = list.prefix { $0 == zero }.count
+    var counts: [[UInt8]: Int] = [:]
+    for entry in list { counts[entry, default: 0] += 1 }
+    let zeroCount: Int = counts.removeValue(forKey: zero) ?? 0
+    let otherCount: Int = counts.values.max() ?? 0
+    return leadingCount == 0 || zeroCount < 2 || otherCount > 1 && otherCount >= leadingCount
   }
 
   // MARK: Lines

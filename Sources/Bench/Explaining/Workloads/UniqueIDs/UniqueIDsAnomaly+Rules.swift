@@ -27,6 +27,9 @@ extension UniqueIDsAnomaly: AnomalyKind {
         Cause(
           "each node generates ids on its own, and the node's name is not part of the id",
           when: [.acrossNodes]),
+        Cause(
+          "the ids come from a clock or have too few random bits, so two nodes can get the same one",
+          when: [.acrossNodes], unless: [.sameSequence, .repeated, .stale]),
         .lostUpdate(),
         Cause("a counter is read and incremented without a lock", when: [.oneNode, .concurrent]),
         Cause(

@@ -49,6 +49,9 @@ extension UniqueIDsHistory: ExplainedHistory {
     for (index, number) in numbers.enumerated().dropFirst() {
       guard let earlier: Int = numbers[..<index].last(where: { node($0) == node(number) }) else {
         symptoms.insert(.acrossNodes)
+        if beginAlike(operations[numbers[0]].node, operations[number].node) {
+          symptoms.insert(.sameSequence)
+        }
         continue
       }
       symptoms.insert(.oneNode)
