@@ -46,6 +46,54 @@ import Testing
     #expect(!text.contains("not a violation"))
   }
 
+  /// Explains a run of two nodes without a journal, in which every poll on the second node times out.
+  ///
+  /// - Parameter grudge: the links of a partition that lasts for the whole run, as EDN.
+  private func explainFailedPolls(nodes: String, grudge: String? = nil) throws -> String {
+    var writer = try StoreWriter(concurrency: 2)
+    for value in grudge.map({ [":one", "[:isolated \($0)]"] }) ?? [] {
+      writer.history.append(
+        "{:index \(writer.history.count), :time 1, :type :info, :process :nemesis, "
+          + ":f :start-partition, :value \(value)}")
+    }
+    for index in 0..<3 {
+      let (offset, process) = (Int64(index), 1 + 2 * index)
+      writer.append(.send("9", offset + 1, at: offset, by: process))
+      writer.append(.poll("9", [(offset, offset + 1)]))
+      var poll = StoreWriter.Operation.poll("9", [], by: process)
+      (poll.type, poll.result, poll.error) = ("info", nil, ":net-timeout")
+      writer.append(poll)
+      writer.wait(seconds: 5)
+    }
+    writer.removeJournal()
+    let log = """
+      2026-01-01 00:00:00,001{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test:
+      {:concurrency 2
+       :name "kafka"
+       :nodes [\(nodes)]
+       :workload :kafka}
+
+      """
+    return StoreExplanation(try writer.read(results: Self.valid, log: log)).text(columnCount: 1000)
+      .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  @Test(arguments: [(#""n0" "n1""#, "n1"), (#""n1" "n2""#, "n2")])
+  func withoutAJournalFailedPollsNameTheNodeAndBothHandlers(nodes: String, name: String) throws {
+    let text = try explainFailedPolls(nodes: nodes)
+    let sentences =
+      "Every poll operation on \(name) failed: 3 timed out. The handler of poll or of "
+      + "commit_offsets may be at fault"
+    #expect(text.contains("unserved-request: \(sentences)"), "\(text)")
+  }
+
+  @Test(arguments: [(#"{"n0" #{"n1"}}"#, true), (#"{"n0" #{}}"#, false), ("{}", false)])
+  func onlyAPartitionThatBlocksALinkExcusesTimeouts(grudge: String, isExcused: Bool) throws {
+    let text = try explainFailedPolls(nodes: #""n0" "n1""#, grudge: grudge)
+    #expect(text.contains("unserved-request") != isExcused, "\(text)")
+    #expect(text.hasSuffix("the run is valid, with 1 warning") == isExcused, "\(text)")
+  }
+
   @Test func aSilentNodeIsReportedFirst() throws {
     var writer = try StoreWriter()
     for number in 0..<3 { writer.append(.echo(number)) }

@@ -187,7 +187,7 @@ extension Load {
         ? RefusedReply(line.bytes).reason(reply, expecting: request.reply) : ""
       return add(.malformedReply, reason, line, of: node)
     }
-    requests[request.rpc, clients[slot].node].okCount += 1
+    requests[request.rpc, clients[slot].node].recordSuccess(begun: clients[slot].invokedAt)
     let time = stamp()
     let next = workload.receive(slot, line: line, at: time, violations: &replyViolations)
     let violation = replyViolations.isEmpty ? nil : addReplyViolations(line, of: node)

@@ -23,16 +23,19 @@ package struct RPC: Sendable {
   let result: Member?
   /// The kind of operation that the request belongs to: Jepsen's `:f`.
   package let operationName: String
+  /// Whether the request depends on a register's state, so that a correct node often returns error 20 or 22.
+  let isConditional: Bool
 
   init(
     _ type: StaticString, _ members: Member..., reply replyType: StaticString,
-    _ result: Member? = nil, operation operationName: String? = nil
+    _ result: Member? = nil, operation operationName: String? = nil, isConditional: Bool = false
   ) {
     self.type = type
     self.members = members
     self.replyType = replyType
     self.result = result
     self.operationName = operationName ?? "\(type)"
+    self.isConditional = isConditional
   }
 }
 

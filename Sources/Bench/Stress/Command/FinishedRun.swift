@@ -28,6 +28,17 @@ struct FinishedRun {
     }
   }
 
+  /// Ends a run that is not part of a challenge: counts its warnings, writes the files, and returns the status.
+  func conclude() -> Int32 {
+    if judgement.isSuccess, !judgement.result.options.isQuiet,
+      let line: String = Warning.closingLine(
+        after: judgement.verdict, count: judgement.closingWarningCount)
+    {
+      print("\n" + line)
+    }
+    return writeFiles()
+  }
+
   /// Writes the requested files, and returns the exit status.
   func writeFiles() -> Int32 {
     var judgement: RunJudgement = judgement

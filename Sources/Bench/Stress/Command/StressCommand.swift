@@ -44,7 +44,7 @@ enum StressCommand {
       for warning in test.warnings { ErrorStream.report(warning) }
       var status: Int32 = Status.valid
       for _ in 0..<test.runCount where status == Status.valid && Interrupt.count == 0 {
-        status = try run(test.options).writeFiles()
+        status = try run(test.options).conclude()
       }
       return status
     case "serve":
@@ -57,7 +57,7 @@ enum StressCommand {
       guard let options: Options = try Options.table.parseOrPrint(words) else {
         return Status.valid
       }
-      return try run(options, commandLine: words).writeFiles()
+      return try run(options, commandLine: words).conclude()
     }
   }
 

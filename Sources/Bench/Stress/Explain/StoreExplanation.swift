@@ -63,6 +63,11 @@ struct StoreExplanation {
       TerminalColumns.wrapped($0, head: "", indent: 2, columnCount: width)
     }
     sections.append(([heading, "", headline] + wrapped).joined(separator: "\n"))
+    if let line: String = Warning.closingLine(
+      after: comparison.verdict, count: comparison.outcome.warnings.count)
+    {
+      sections.append("\n" + line)
+    }
     return sections.joined(separator: "\n")
   }
 
@@ -96,12 +101,13 @@ struct StoreExplanation {
   /// The reasons for the verdict, and what qualifies it.
   var sentences: [String] { comparison.reasons + remarks }
 
-  /// Maelstrom's verdict if it differs, the tolerated violations, and the problems with the files.
+  /// Maelstrom's verdict if it differs, the tolerated violations, the problems with the files, and the warnings.
   private var remarks: [String] {
     let verdicts: [String?] = [
       comparison.areEqual ? nil : comparison.maelstrom, comparison.outcome.remark,
     ]
     return verdicts.compactMap(\.self) + comparison.outcome.tolerated.map(\.meaning)
-      + comparison.outcome.warnings + [comparison.modelRemark].compactMap(\.self) + run.fileProblems
+      + [comparison.modelRemark].compactMap(\.self) + run.fileProblems
+      + comparison.outcome.warnings.map(Warning.labelled)
   }
 }

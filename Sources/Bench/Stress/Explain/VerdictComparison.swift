@@ -24,8 +24,8 @@ struct VerdictComparison: Sendable {
       gaps: (run.hasBegun ? [] : ["The test did not begin."]) + run.damage.sentences,
       doubt: Self.doubt(about: run))
     if let messages {
-      observations.requests = run.excusedRequests(messages)
-      observations.areTimeoutsExpected = !messages.faults.isEmpty || messages.areSlow
+      observations.disturbances = run.disturbances(messages)
+      observations.requests = run.requests(excusedBy: observations.disturbances)
     }
     for (node, _) in run.log?.exits ?? [] {
       observations.violations.add(.exited, of: PrintableText.of(node), time: 0)

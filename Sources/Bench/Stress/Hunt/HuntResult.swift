@@ -56,7 +56,9 @@ struct HuntResult {
         tally.counts, trial.result.loadRequests.sum(of: tally.name))
     }
     requests.add(trial.judgement.requests)
-    if !trial.result.areTimeoutsExpected { undisturbedRequests.add(trial.result.loadRequests) }
+    if !trial.result.disturbances.areTimeoutsExpected {
+      undisturbedRequests.add(trial.result.loadRequests)
+    }
     for kind in trial.scheduleKinds { scheduleCounts[kind, default: 0] += 1 }
     for anomaly in trial.judgement.check.anomalies
     where anomaly.isTolerated && !anomaly.isMissingValue {
@@ -73,7 +75,7 @@ struct HuntResult {
   /// The excerpt, if it may explain the outcome; a correct node also times out in a partition.
   private var shownExcerpt: StderrExcerpt? {
     let isRelevant: Bool =
-      obstacle != nil || !littleTestedRemarks.isEmpty || !timeoutRemarks.isEmpty
+      obstacle != nil || !littleTestedRemarks.isEmpty || !failureWarnings.isEmpty
       || stderrExcerpt?.reportsError == true
     return finding == nil && isRelevant ? stderrExcerpt : nil
   }
@@ -88,10 +90,19 @@ struct HuntResult {
     }
   }
 
-  /// A sentence for each other type of request that timed out although nothing kept a node from answering.
-  private var timeoutRemarks: [String] {
-    undisturbedRequests.timeoutWarnings(besides: unserved, areExpected: false)
-      .map { "In the trials without faults or delays, \($0)" }
+  /// The warnings about the other types of request that failed although nothing kept a node from answering.
+  private var failureWarnings: [String] {
+    undisturbedRequests.warnings(besides: unserved, areTimeoutsExpected: false, decidingRun: nil)
+      .map { Warning.labelled("In the trials without faults or delays, \($0)") }
+  }
+
+  /// Returns the sentences about unserved requests; trials are too short to prove most timeouts.
+  private func sentences(about unserved: [UnservedRequests]) -> [String] {
+    unserved.map { one in
+      one.isCertain
+        ? one.sentence
+        : Warning.labelled(one.warning(decidingRun: "A run without `hunt` and without faults"))
+    }
   }
 
   /// What was tried and never succeeded: `send`, or `send request on n1`.
@@ -152,7 +163,7 @@ struct HuntResult {
 
   /// The sentences that accompany a finding.
   private var notes: [String] {
-    timeoutRemarks + unserved.filter { $0.evidence != .explained }.map(\.sentence)
+    failureWarnings + sentences(about: unserved.filter { $0.evidence != .explained })
   }
 
   /// What qualifies a hunt without a finding.
@@ -173,7 +184,7 @@ struct HuntResult {
     if obstacle == nil {
       remarks.append("This does not prove the node correct: another seed tries other schedules.")
     }
-    return remarks + timeoutRemarks + unserved.map(\.sentence)
+    return remarks + failureWarnings + sentences(about: unserved)
   }
 
   /// The outcomes of each kind of operation, as a table for a terminal.
@@ -200,7 +211,13 @@ struct HuntResult {
     return wrapped(headline) + (shownExcerpt.map { "\n" + $0.text } ?? "")
       + (kinds.isEmpty ? "" : "\n" + operationTable(columnCount: columnCount))
       + (rows.isEmpty ? "" : "\n trials  schedule\n" + rows.joined())
-      + (remarks.isEmpty ? "" : "\n" + remarks.map(wrapped).joined())
+      + (remarks.isEmpty ? "" : "\n" + remarks.map(wrapped).joined()) + closingLine
+  }
+
+  /// Counts the warnings of a hunt that would otherwise seem to have passed.
+  private var closingLine: String {
+    guard obstacle == nil, !failureWarnings.isEmpty else { return "" }
+    return "\nno violation was found, with \(Warning.counted(failureWarnings.count))\n"
   }
 
   /// The report as a page: that of the smallest run, or else the summary.

@@ -27,7 +27,7 @@ struct OperationTotals {
 
   /// The errors by code, the most frequent first.
   private var errors: [(code: String, count: Int)] {
-    requests.sortedFailures.compactMap { failure, count in
+    requests.failures.byFrequency.compactMap { failure, count in
       if case .error(let code) = failure { (code.map(String.init) ?? "other", count) } else { nil }
     }
   }
@@ -45,7 +45,8 @@ struct OperationTotals {
   ///
   /// - Parameter ordinaryErrors: the errors that are correct answers in this workload.
   func remark(ordinaryErrors: [StandardErrorCode]) -> String? {
-    let reasons: [(key: RequestOutcomes.Failure, value: Int)] = requests.sortedFailures.filter {
+    let reasons: [(key: RequestOutcomes.Failure, value: Int)] = requests.failures.byFrequency.filter
+    {
       !ordinaryErrors.map { .error($0.rawValue) }.contains($0.key)
     }
     guard Double(reasons.reduce(0) { $0 + $1.value }) > Self.failedShareMax * Double(count) else {

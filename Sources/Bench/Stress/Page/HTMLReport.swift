@@ -29,6 +29,7 @@ struct HTMLReport {
       .map { ("assert \($0.text)", .success) }
     let summary: [(text: String, kind: SentenceKind)] =
       judgement.verdict == .valid && judgement.check.anomalies.isEmpty && judgement.remark == nil
+        && judgement.closingWarningCount == 0
       ? [("No anomalies. \(result.workload.validSummary)", .success)] : []
     return HTML.header(
       title: result.programName, verdict: judgement.verdict,

@@ -36,12 +36,13 @@ extension RunJudgement {
     let isShown: Bool = !result.options.isQuiet || !isSuccess
     // A correct node may answer late once it has been partitioned or paused.
     let kinds: [ProtocolViolationKind] = result.violations.kinds.filter {
-      isShown && ($0 != .lateReply || result.injectedFaults.isEmpty)
+      isShown && ($0 != .lateReply || result.disturbances.faults.isEmpty)
     }
     if let overload, isShown {
       let width: Int = TerminalColumns.sentence(within: columnCount)
       paragraphs = [
-        TerminalColumns.wrapped(overload, head: "", indent: 0, columnCount: width) + "\n"
+        TerminalColumns.wrapped(Warning.labelled(overload), head: "", indent: 0, columnCount: width)
+          + "\n"
       ]
     }
     paragraphs += texts(of: kinds.filter { $0.consequence == .failsTest })

@@ -4,11 +4,11 @@ import MKDriving
 import MKExplaining
 
 extension RunJudgement {
-  /// Warnings about circumstances that distorted the run.
+  /// Warnings about circumstances that distorted the run, and then about requests that failed.
   ///
   /// They do not change the verdict.
   var warnings: [String] {
-    var warnings: [String] = outcome.warnings
+    var warnings: [String] = []
     if let flood: ProtocolViolation = result.violations.examples.first(where: { $0.kind == .flood })
     {
       warnings.append("There was a flood of messages: \(flood.detail).")
@@ -18,7 +18,13 @@ extension RunJudgement {
     }) {
       warnings.append("Faults did not reach \(violation.node). \(violation.kind.rule)")
     }
-    return warnings
+    return warnings + outcome.warnings
+  }
+
+  /// The number of warnings that the last line mentions: all of them if one is about requests that failed.
+  var closingWarningCount: Int {
+    guard !outcome.warnings.isEmpty else { return 0 }
+    return warnings.count + (overload == nil ? 0 : 1)
   }
 
   /// A run is behind its rate if this share of its operations was never started.
@@ -33,25 +39,26 @@ extension RunJudgement {
   /// Reports that the machine, the bench or the nodes could not keep up, if that affected the run.
   var overload: String? {
     let figures: LoadFigures = result.figures
-    guard !result.isStoppedEarly, !result.violations.contains(.failsTest) else { return nil }
-    guard figures.operationCount > 0, result.violations.count(of: .flood) == 0 else { return nil }
-    let shortfall: String? = shortfall
+    // A run that is cut short or flooded misses its rate on any machine.
+    let isDistorted: Bool =
+      result.isStoppedEarly || result.violations.contains(.failsTest)
+      || figures.operationCount == 0 || result.violations.count(of: .flood) > 0
+    let shortfall: String? = isDistorted ? nil : shortfall
     if result.isMachineOverloaded, shortfall != nil || hasMissedDeadline {
       return "The machine could not keep up: a node or the bench waited for a processor "
         + "\(Quantity.clamped(result.runQueueShare * 100)) % of the time"
         + "\(shortfall.map { ", and \($0)" } ?? ""). "
         + "Latencies and timeouts may not be caused by the node."
     }
+    guard !isDistorted else { return nil }
     if let shortfall, figures.benchBusyShare >= Self.benchBusyShareMin {
       return "The bench could not keep up: \(shortfall)."
     }
     // Clients also wait for a node that is partitioned or paused, or that has dropped their requests.
-    guard result.injectedFaults.isEmpty else { return nil }
+    guard result.disturbances.faults.isEmpty else { return nil }
     let subject: String = result.options.nodeCount == 1 ? "The node" : "The nodes"
     if figures.timeoutCount == 0 { return shortfall.map { "\(subject) could not keep up: \($0)." } }
-    let lateCount: Int =
-      result.violations.count(of: .lateReply) + result.violations.count(of: .clientGone)
-    guard lateCount > 0, figures.counts.ok > 1,
+    guard result.disturbances.hasLateReplies, figures.counts.ok > 1,
       let median: UInt64 = figures.latencies.valueIfAny(at: 0.5), median >= Self.queueingNanoseconds
     else { return nil }
     return "\(subject) could not keep up with "
@@ -76,6 +83,8 @@ extension RunJudgement {
       case .availability, .errors, .messagesPerOperation, .memory: false
       }
     }
+    let hasUnfinishedReads: Bool = result.final.finishedReaderCount < result.final.readerCount
     return hasMissedLimit || result.figures.timeoutCount > 0 || result.expiredPhase != nil
+      || result.violations.count(of: .notInitialized) > 0 || hasUnfinishedReads && !isSuccess
   }
 }

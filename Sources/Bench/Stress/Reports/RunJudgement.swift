@@ -45,7 +45,7 @@ struct RunJudgement: Sendable {
     requests = result.excusedRequests
     var observations: RunVerdict.Observations = RunVerdict.Observations(
       violations: result.violations, availability: result.options.availability,
-      requests: requests, areTimeoutsExpected: result.areTimeoutsExpected,
+      requests: requests, disturbances: result.disturbances,
       isStrict: result.options.isStrict, ruling: ruling)
     if let limit: PhaseLimit = result.expiredPhase {
       observations.gaps = [
@@ -134,7 +134,8 @@ struct RunJudgement: Sendable {
   /// successful run with injected faults, because a node may prefer consistency to availability.
   var reportedFailures: [FailureReport] {
     guard check.failedKinds.isEmpty else { return failures }
-    let areTimeoutsOrdinary: Bool = isSuccess && remark == nil && !result.injectedFaults.isEmpty
+    let areTimeoutsOrdinary: Bool =
+      isSuccess && remark == nil && !result.disturbances.faults.isEmpty
     return failures.filter { failure in
       !failure.isOrdinary && !(areTimeoutsOrdinary && failure.name == FailureReport.noReply)
     }
@@ -142,19 +143,17 @@ struct RunJudgement: Sendable {
 
   /// The sentences that follow the verdict, and which of them are only warnings.
   ///
-  /// Warnings come first, because they may explain the reasons, unless a node exited.
+  /// The reasons come first, then the remark, and then the warnings.
   func sentences(includingOverload: Bool) -> [(text: String, kind: SentenceKind)] {
-    let overloads: [String] = includingOverload ? overload.map { [$0] } ?? [] : []
-    let cautions: [(String, SentenceKind)] = (overloads + warnings).map { ($0, .warning) }
-    let failures: [(String, SentenceKind)] = reasons.map { ($0, .failure) }
-    var sentences: [(String, SentenceKind)] =
-      result.violations.contains(.failsTest) ? failures + cautions : cautions + failures
+    var sentences: [(String, SentenceKind)] = reasons.map { ($0, .failure) }
     if let remark { sentences.append((remark, .warning)) }
     sentences += outcome.tolerated.map { ($0.meaning, remark == nil ? .failure : .warning) }
-    // A handler that never works is the first thing to fix, so it is the last thing on the screen.
+    // A handler that never works is the first thing to fix, so it is the last reason.
     let unserved: [String] = outcome.unserved.map(\.sentence)
     sentences =
       sentences.filter { !unserved.contains($0.0) } + sentences.filter { unserved.contains($0.0) }
+    let overloads: [String] = includingOverload ? [overload].compactMap(\.self) : []
+    sentences += (overloads + warnings).map { (Warning.labelled($0), .warning) }
     if let benchFailure { sentences.append(("The bench itself failed: \(benchFailure)", .failure)) }
     return sentences
   }

@@ -1,8 +1,6 @@
 import MKCluster
 import MKDriving
 
-// The conditions of a run, besides its faults, under which the requests to a correct node may fail.
-
 extension RunResult {
   /// With a higher `--latency`, in milliseconds, a correct node's own timeouts may always fire.
   private static let latencyMax: Double = 100
@@ -24,16 +22,18 @@ extension RunResult {
     return options.network.loss > 0 || options.network.latency > Self.latencyMax
   }
 
-  /// Whether the bench did something that may keep a correct node from answering.
-  var areTimeoutsExpected: Bool { !injectedFaults.isEmpty || isNetworkDisturbed }
+  var disturbances: Disturbances {
+    Disturbances(
+      faults: injectedFaults.filter { !$0.event.isWithoutEffect },
+      isNetworkDisturbed: isNetworkDisturbed,
+      isMachineOverloaded: isMachineOverloaded && figures.timeoutCount > 0,
+      hasLateReplies: violations.count(of: .lateReply) + violations.count(of: .clientGone) > 0)
+  }
 
   /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
   var excusedRequests: RequestOutcomes {
-    let isLate: Bool = violations.count(of: .lateReply) + violations.count(of: .clientGone) > 0
-    let isStarved: Bool = isMachineOverloaded && figures.timeoutCount > 0
     var outcomes: RequestOutcomes = requests
-    outcomes.excuse(
-      by: injectedFaults, in: workload, isDisturbed: isNetworkDisturbed || isLate || isStarved)
+    outcomes.excuse(by: disturbances, in: workload)
     return outcomes
   }
 }

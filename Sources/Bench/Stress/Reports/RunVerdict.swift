@@ -28,8 +28,7 @@ struct RunVerdict: Sendable {
     var doubt: String?
     /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
     var requests: RequestOutcomes?
-    /// Whether the run had faults or delays.
-    var areTimeoutsExpected: Bool = false
+    var disturbances: Disturbances = Disturbances()
     /// Whether the violations that Maelstrom tolerates make the run invalid.
     var isStrict: Bool = false
     /// The outcome of a replay; `nil` for any other run.
@@ -53,7 +52,7 @@ struct RunVerdict: Sendable {
   /// A description of those violations; `nil` if there are none, or if they are among the reasons.
   let remark: String?
   let unserved: [UnservedRequests]
-  /// The sentences about timeouts, and about the unserved requests that do not count.
+  /// The warnings about requests that failed, including the unserved requests that do not count.
   let warnings: [String]
 
   init(_ check: Judgement, _ observations: Observations) {
@@ -83,15 +82,21 @@ struct RunVerdict: Sendable {
     let found: [UnservedRequests] = requests.map(UnservedRequests.find) ?? []
     func counts(_ one: UnservedRequests) -> Bool { one.isCertain && observations.ruling == nil }
     let counted: [UnservedRequests] = found.filter(counts)
-    let timeouts: [String] =
-      requests?.timeoutWarnings(besides: found, areExpected: observations.areTimeoutsExpected) ?? []
+    // The user cannot lengthen a replay, and its schedule is the point of it.
+    let decidingRun: String? =
+      observations.ruling == nil ? observations.disturbances.decidingRun : nil
+    let partlyServed: [String]? = requests?.warnings(
+      besides: found, areTimeoutsExpected: observations.disturbances.areTimeoutsExpected,
+      decidingRun: decidingRun)
     unserved = found
-    warnings = timeouts + found.filter { !counts($0) }.map(\.sentence)
+    warnings =
+      (partlyServed ?? [])
+      + found.filter { !counts($0) }.map { $0.warning(decidingRun: decidingRun) }
     if verdict == .valid, !counted.isEmpty {
       tolerated.append(Tolerated(counted))
     } else if !counted.isEmpty {
       // One broken request can keep the others from succeeding, which then need no mention.
-      let broken: [String] = counted.flatMap(\.rpcs).map(\.operationName)
+      let broken: [String] = counted.flatMap(\.types).map(\.operationName)
       if check.failedKinds.contains(where: { broken.contains($0.name) }) {
         let others: [String] = check.failedKinds.filter { !broken.contains($0.name) }.map(\.reason)
         reasons.removeAll(where: others.contains)

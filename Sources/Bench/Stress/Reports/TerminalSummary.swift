@@ -73,9 +73,9 @@ struct TerminalSummary {
   }
 
   private var verdict: String {
-    // The overload was also reported first, but after a failure that line has scrolled away.
-    let sentences: [String] =
-      judgement.sentences(includingOverload: !judgement.isSuccess).map(\.text)
+    // The overload was also reported first. It is repeated if it may explain a failure or a warning.
+    let isInDoubt: Bool = !judgement.isSuccess || judgement.closingWarningCount > 0
+    let sentences: [String] = judgement.sentences(includingOverload: isInDoubt).map(\.text)
     return ([judgement.headline] + sentences.map { wrapped($0, head: "", indent: 2) })
       .joined(separator: "\n")
   }

@@ -10,9 +10,9 @@ import MKNodeServices
 // 1. Error 10, error 12 and a malformed reply are certain, because no fault makes a correct node send them.
 // 2. A refusal, such as a follower's error 11, shows that the handler exists. It counts only if every node
 //    refuses a type many times, and no other type is broken: without a write, every read gets error 20.
-//    Errors 20 and 22 must be far more numerous, because most compare-and-sets of a correct node get them.
-// 3. A timeout or another error does not count if a fault or a delay can explain it, or if it may be one of the
-//    occasional failures that the working handlers have too.
+//    On a register, errors 20 and 22 must be far more numerous, because most correct compare-and-sets get them.
+// 3. A timeout or another error does not count if a delay or a fault with an effect can explain it, or if it may
+//    be one of the occasional failures that the working handlers have too.
 // 4. The remaining failures are certain if there are several, and they are more than one stall, such as a slow
 //    start: either the node failed at once, or new requests still failed five seconds after the first.
 
@@ -41,50 +41,88 @@ struct UnservedRequests: Sendable {
   /// The longest stall of a correct node that no fault has caused: Maelstrom's usual reply timeout.
   private static let stallNanosecondsMax: Int64 = 5_000_000_000
 
-  private(set) var rpcs: [RPC] = []
-  /// The affected nodes; empty if they are all nodes, or several and no node has served the type.
-  let nodes: [Int]
+  private(set) var types: [RequestOutcomes.RequestType] = []
+  /// The names of the affected nodes; empty if they are all nodes, or several and no node has served the type.
+  let nodes: [String]
   let evidence: Evidence
   private(set) var tally: RequestOutcomes.Tally = RequestOutcomes.Tally()
 
   var isCertain: Bool { evidence == .certain }
 
+  /// One type of request that never succeeded on some nodes.
+  private struct Finding {
+    let type: Int
+    let nodes: [Int]
+    let evidence: Evidence
+  }
+
+  /// The tallies of each type of request on each node.
+  private typealias Table = [[RequestOutcomes.Tally]]
+
   /// Finds the unserved requests in outcomes from which `excuse` has removed the explained failures.
   static func find(in outcomes: RequestOutcomes) -> [UnservedRequests] {
-    let table: [[RequestOutcomes.Tally]] = outcomes.rpcs.indices.map { rpc in
-      (0..<outcomes.nodeCount).map { outcomes[rpc, $0] }
+    let table: Table = outcomes.types.indices.map { type in
+      (0..<outcomes.nodeCount).map { outcomes[type, $0] }
     }
     let isFlaky: Bool = table.joined().contains {
       $0.okCount > 0 && !$0.failurePeriods.isEmpty && !$0.failures.keys.allSatisfy(\.isRefusal)
     }
-    var found: [UnservedRequests] = []
-    func add(_ rpc: Int, on nodes: [Int], _ evidence: Evidence) {
-      let isGeneral: Bool =
-        table[rpc].allSatisfy { $0.okCount == 0 } && nodes.count >= min(outcomes.nodeCount, 2)
-      let named: [Int] = isGeneral ? [] : nodes
-      let index: Int =
-        found.firstIndex { $0.nodes == named && $0.evidence == evidence } ?? found.count
-      if index == found.count { found.append(UnservedRequests(nodes: named, evidence: evidence)) }
-      found[index].rpcs.append(outcomes.rpcs[rpc])
-      for node in nodes { found[index].tally.add(table[rpc][node]) }
-    }
-    for (rpc, tallies) in table.enumerated() {
+    let broken: [Finding] = brokenHandlers(in: table, isFlaky: isFlaky)
+    let findings: [Finding] =
+      broken.isEmpty ? refusals(in: table, of: outcomes.types, isFlaky: isFlaky) : broken
+    return grouped(findings, of: outcomes)
+  }
+
+  /// Returns the types whose handler seems not to work at all on some nodes.
+  private static func brokenHandlers(in table: Table, isFlaky: Bool) -> [Finding] {
+    table.enumerated().compactMap { type, tallies in
       let nodes: [Int] = tallies.indices.filter { tallies[$0].seemsBroken }
       let byNode: [Evidence] = tallies.map { evidence(in: $0, isFlaky: isFlaky) }
-      guard let strongest: Evidence = nodes.map({ byNode[$0] }).max() else { continue }
+      guard let strongest: Evidence = nodes.map({ byNode[$0] }).max() else { return nil }
       // A node that a partition isolates is not named beside one that is certainly broken.
       let isServed: Bool = tallies.contains { $0.okCount > 0 }
-      add(rpc, on: isServed ? nodes.filter { byNode[$0] == strongest } : nodes, strongest)
+      let named: [Int] = isServed ? nodes.filter { byNode[$0] == strongest } : nodes
+      return Finding(type: type, nodes: named, evidence: strongest)
     }
-    guard found.isEmpty else { return found }
-    for (rpc, tallies) in table.enumerated()
-    where tallies.allSatisfy({ $0.okCount == 0 && $0.failureCount >= refusalCountMin }) {
-      var weakest: Evidence? = tallies.map { evidence(in: $0, isFlaky: isFlaky) }.min()
+  }
+
+  /// Returns the types that every node has refused many times, and never served.
+  private static func refusals(
+    in table: Table, of types: [RequestOutcomes.RequestType], isFlaky: Bool
+  ) -> [Finding] {
+    table.enumerated().compactMap { type, tallies in
+      guard tallies.allSatisfy({ $0.okCount == 0 && $0.failureCount >= refusalCountMin }),
+        let weakest: Evidence = tallies.map({ evidence(in: $0, isFlaky: isFlaky) }).min()
+      else { return nil }
       let mismatchCount: Int = tallies.reduce(0) { $0 + $1.mismatchCount }
-      if weakest == .certain, (1..<mismatchCountMin).contains(mismatchCount) { weakest = .brief }
-      add(rpc, on: Array(tallies.indices), weakest ?? .explained)
+      let mayBeChance: Bool =
+        types[type].isConditional && (1..<mismatchCountMin).contains(mismatchCount)
+      return Finding(
+        type: type, nodes: Array(tallies.indices),
+        evidence: mayBeChance ? min(weakest, .brief) : weakest)
     }
-    return found
+  }
+
+  /// Combines the findings that name the same nodes with the same evidence.
+  private static func grouped(_ findings: [Finding], of outcomes: RequestOutcomes)
+    -> [UnservedRequests]
+  {
+    var groups: [UnservedRequests] = []
+    for finding in findings {
+      let isServed: Bool = (0..<outcomes.nodeCount).contains {
+        outcomes[finding.type, $0].okCount > 0
+      }
+      let isGeneral: Bool = !isServed && finding.nodes.count >= min(outcomes.nodeCount, 2)
+      let names: [String] = isGeneral ? [] : finding.nodes.map { outcomes.nodeNames[$0] }
+      let index: Int =
+        groups.firstIndex { $0.nodes == names && $0.evidence == finding.evidence } ?? groups.count
+      if index == groups.count {
+        groups.append(UnservedRequests(nodes: names, evidence: finding.evidence))
+      }
+      groups[index].types.append(outcomes.types[finding.type])
+      groups[index].tally.add(outcomes.sum(of: finding.type, on: finding.nodes))
+    }
+    return groups
   }
 
   /// Applies the rules above to one node; `isFlaky` tells whether the working handlers sometimes fail too.
@@ -104,21 +142,21 @@ struct UnservedRequests: Sendable {
 
   /// `send or poll request on n1`.
   var subject: String {
-    let names: [String] = rpcs.map { "\($0.type)" }
+    let names: [String] = types.map(\.name)
     let others: String = names.count > 1 ? names.dropLast().joined(separator: ", ") + " or " : ""
-    return "\(others)\(names[names.count - 1]) request"
-      + (nodes.isEmpty ? "" : " on " + nodes.listed { "n\($0)" })
+    // A type that stands for a whole operation comes last.
+    let last: RequestOutcomes.RequestType = types[types.count - 1]
+    return "\(others)\(last.name) \(last.noun)"
+      + (nodes.isEmpty ? "" : " on " + nodes.listed { $0 })
   }
 
   var sentence: String {
-    let failures: String = tally.sortedFailures.listed { "\(Quantity.grouped($1)) \($0.text)" }
-    let doubt: String =
-      switch evidence {
-      case .explained: " This may not be a bug."
-      case .brief: " A longer run would show whether this is a bug."
-      case .certain: ""
-      }
-    return "Every \(subject) failed: \(failures).\(doubt)"
+    "Every \(subject) failed: \(tally.failures.text)." + types.map(\.ambiguity).joined()
+  }
+
+  /// Returns the sentence, and the run that would decide unless the failures are certain.
+  func warning(decidingRun: String?) -> String {
+    Warning.doubtful(sentence, decidedBy: isCertain ? nil : decidingRun)
   }
 }
 
@@ -133,20 +171,18 @@ extension RequestOutcomes {
   /// Any fault may affect any node, because the bench does not know which nodes a request needs.
   ///
   /// - Parameters:
-  ///   - faults: the injected faults.
+  ///   - disturbances: the faults and delays of the run.
   ///   - workload: the workload, which determines how long the nodes may need to recover.
-  ///   - isDisturbed: whether messages or replies may have been slow or lost throughout the run.
-  mutating func excuse(
-    by faults: [InjectedFault], in workload: WorkloadDescription, isDisturbed: Bool
-  ) {
+  mutating func excuse(by disturbances: Disturbances, in workload: WorkloadDescription) {
     let recovery: Int64 =
       workload.hasSingleFinalRead
       ? Self.convergingRecoveryNanoseconds : Self.electingRecoveryNanoseconds
-    for rpc in rpcs.indices {
+    for type in types.indices {
       for node in 0..<nodeCount {
-        self[rpc, node].failurePeriods.removeAll { failure in
+        self[type, node].failurePeriods.removeAll { failure in
           let period: ClosedRange<Int64> = (failure.lowerBound - recovery)...failure.upperBound
-          return isDisturbed || faults.contains { $0.period.overlaps(period) }
+          return disturbances.affectWholeRun
+            || disturbances.faults.contains { $0.period.overlaps(period) }
         }
       }
     }
@@ -154,11 +190,6 @@ extension RequestOutcomes {
 }
 
 extension RequestOutcomes.Tally {
-  /// The failures with their counts, the most frequent first.
-  var sortedFailures: [(key: RequestOutcomes.Failure, value: Int)] {
-    failures.sorted { ($1.value, $0.key.text) < ($0.value, $1.key.text) }
-  }
-
   var hasRefusals: Bool { failures.keys.contains(where: \.isRefusal) }
 
   /// The number of requests that were refused because a key was absent or had another value.
@@ -172,14 +203,6 @@ extension RequestOutcomes.Tally {
 }
 
 extension RequestOutcomes.Failure {
-  /// Maelstrom leaves the codes from this one up to the nodes.
-  private static let customCodeMin: Int64 = 1000
-
-  fileprivate var isRefusal: Bool {
-    guard case .error(let code?) = self else { return false }
-    return StandardErrorCode(code)?.isOrdinary ?? (code >= Self.customCodeMin)
-  }
-
   fileprivate var isMismatch: Bool {
     guard case .error(let code?) = self else { return false }
     return [.keyDoesNotExist, .preconditionFailed].contains(StandardErrorCode(code))
@@ -188,14 +211,5 @@ extension RequestOutcomes.Failure {
   fileprivate var isDefect: Bool {
     guard case .error(let code) = self else { return self == .malformedReply }
     return [.notSupported, .malformedRequest].contains(StandardErrorCode(code))
-  }
-
-  /// What happened to a request: `timed out`.
-  var text: String {
-    switch self {
-    case .timeout: "timed out"
-    case .malformedReply: "got a malformed reply"
-    case .error(let code): code.map { "got error \($0)" } ?? "got an error without a valid code"
-    }
   }
 }

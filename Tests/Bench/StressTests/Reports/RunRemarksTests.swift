@@ -78,6 +78,25 @@ import Testing
     #expect(overload.map { String($0.prefix(start?.count ?? .max)) } == start)
   }
 
+  /// Neither a flood nor an early stop hides the overload, and a final read can miss its deadline too.
+  @Test(arguments: [false, true], [false, true])
+  func anOverloadIsReportedUnderEveryVerdictThatDependsOnATimeout(
+    isFlooded: Bool, isStoppedEarly: Bool
+  ) {
+    for timeoutCount in [0, 1] {
+      let judgement = run {
+        $0.check.verdict = .invalid
+        $0.figures.runQueueSeconds = 1
+        $0.figures.timeoutCount = timeoutCount
+        $0.final.finishedReaderCount = $0.final.readerCount - 1 + timeoutCount
+        $0.isStoppedEarly = isStoppedEarly
+        if isFlooded { $0.faults.add(.flood, of: "n0", time: 0) }
+      }
+      let text = TerminalSummary(judgement: judgement).text
+      #expect(text.contains("\ninvalid\n  warning: The machine could not keep up"), "\(text)")
+    }
+  }
+
   @Test(arguments: [(true, Verdict.valid, 0), (true, .invalid, 1), (false, .valid, 1)])
   func timeoutsAreShownUnlessFaultsExplainThemInAValidRun(
     hasFaults: Bool, verdict: Verdict, shownCount: Int

@@ -38,6 +38,10 @@ struct CorrectNodeTests {
       // Maelstrom itself rejects a run in which some kind of operation never succeeded.
       #expect(strict.judgement.verdict == lenient.judgement.check.verdict, "\(text)")
       #expect(!strict.judgement.reasons.contains { $0.hasPrefix("Every ") }, "\(text)")
+      // Without a fault, only a slow start makes a request fail.
+      if fault == nil, design != .slowFollower, design != .slowLeader {
+        #expect(!strict.judgement.warnings.contains { $0.contains("stopped serving") }, "\(text)")
+      }
     }
   }
 

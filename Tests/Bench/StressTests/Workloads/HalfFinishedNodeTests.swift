@@ -105,6 +105,83 @@ struct HalfFinishedNodeTests {
     #expect(lastLines(strict).contains("Every generate request on n1 failed: 2 timed out."))
   }
 
+  /// A fault that lasts for the whole run may explain the failures, but not why they began so early.
+  @Test(
+    arguments: cases.filter { [.noReply, .error(13)].contains($0.mistake) && $0.node == 1 },
+    [false, true])
+  func aHandlerThatWorksOnlyAtFirstGetsAWarning(one: Case, hasFault: Bool) throws {
+    var count = 0
+    var run = SimulatedRun(one.workload) { type, node in
+      guard type == one.type, node == one.node else { return nil }
+      count += 1
+      return count > 2 ? one.mistake : nil
+    }
+    run.options.operationCount = 120
+    if hasFault { run.faults = [InjectedFault(.pause([0]), start: 0)] }
+    let (lenient, strict) = try run.trials()
+    let start =
+      "  warning: n1 stopped serving \(one.type) requests: 2 were served, and then \(count - 2) "
+    let line = lastLines(strict).split(separator: "\n").first { $0.hasPrefix(start) }
+    #expect(line?.contains("The same run without faults") == hasFault, "\(lastLines(strict))")
+    #expect(strict.judgement.closingWarningCount > 0)
+    #expect(strict.judgement.outcome.unserved.allSatisfy { !$0.isCertain })
+    if !hasFault {
+      let text = hunt(lenient).text(columnCount: 1000)
+      #expect(text.contains("n1 stopped serving \(one.type) requests"), "\(text)")
+    }
+  }
+
+  @Test(arguments: [false, true])
+  func aHandlerThatStopsLateGetsAWarningUnlessAFaultExplainsIt(hasFault: Bool) throws {
+    var count = 0
+    var run = SimulatedRun(.uniqueIDs) { _, _ in
+      count += 1
+      return count > 30 ? .error(13) : nil
+    }
+    run.options.nodeCount = 1
+    if hasFault { run.faults = [InjectedFault(.pause([0]), start: 5_000_000_000)] }
+    let warning = "n0 stopped serving generate requests: 30 were served, and then 10 got error 13."
+    #expect(try run.trials().strict.judgement.warnings == (hasFault ? [] : [warning]))
+  }
+
+  /// Each row has a change to a run in which two requests stall together, and the run that would decide.
+  @Test(
+    arguments: [
+      (nil, 0, "A longer run"), (.pause([0]), 0, "The same run without faults"),
+      (.pause([]), 0, "A longer run"), (nil, 0.5, "The same run on an idle machine"),
+    ] as [(FaultEvent?, Double, String)])
+  func aDoubtfulWarningNamesTheRunThatWouldDecide(
+    event: FaultEvent?, runQueueShare: Double, advice: String
+  ) throws {
+    var run = SimulatedRun(.uniqueIDs) { $1 == 1 ? .noReply : nil }
+    (run.options.ratePerSecond, run.runQueueShare) = (nil, runQueueShare)
+    run.faults = event.map { [InjectedFault($0, start: 0)] } ?? []
+    let (lenient, strict) = try run.trials()
+    let lines = lastLines(strict).split(separator: "\n")
+    let warning = "warning: Every generate request on n1 failed: 2 timed out."
+    #expect(lines.first == "valid" && lines.dropFirst().allSatisfy { $0.hasPrefix("  warning: ") })
+    #expect(lines.last == "  \(warning) \(advice) would show whether this is a bug.")
+    let challenge = ChallengeResult("2", [strict.judgement], changed: [], isInterrupted: false)
+    let count = runQueueShare > 0 ? "2 warnings" : "1 warning"
+    #expect(challenge.text == "challenge 2 is passed, with \(count)")
+    let hunt = hunt(lenient).text(columnCount: 1000)
+    #expect(!hunt.contains("A longer run"))
+    // A hunt ignores so few failures if something explains them.
+    #expect(hunt.contains("\(warning) A run without `hunt`") == (advice == "A longer run"))
+  }
+
+  @Test func underAnInvalidVerdictTheReasonsComeBeforeTheWarnings() throws {
+    var count = 0
+    let run = SimulatedRun(.kafka) { type, _ in
+      if type == "send" { count += 1 }
+      if type == "list_committed_offsets" { return .error(10) }
+      return type == "send" && count == 3 ? .noReply : nil
+    }
+    let lines = lastLines(try run.trials().strict).split(separator: "\n")
+    #expect(lines.first == "invalid" && lines.count > 2)
+    #expect(lines.firstIndex { $0.hasPrefix("  warning: ") } == lines.count - 1, "\(lines)")
+  }
+
   @Test(arguments: cases.filter { $0.mistake == .noReply && $0.node == nil })
   func aHandlerThatAnswersOnlyOnceIsNamed(one: Case) throws {
     var count = 0
@@ -132,15 +209,21 @@ struct HalfFinishedNodeTests {
     }
     (run.options.nodeCount, run.faults) = (1, [InjectedFault(.pause([0]), start: 0)])
     let warnings = try run.trials().strict.judgement.warnings
-    #expect(warnings == (period == 2 ? [] : ["32 of 40 generate requests timed out."]))
+    let warning =
+      "32 of 40 generate requests timed out. The same run without faults would show whether this "
+      + "is a bug."
+    #expect(warnings == (period == 2 ? [] : [warning]))
   }
 
-  @Test func aRequestThatEveryNodeAlwaysRefusesIsNamed() throws {
-    var run = SimulatedRun(.kafka) { type, _ in type == "list_committed_offsets" ? .error(11) : nil
+  /// Only the requests to a register may get errors 20 and 22 by chance.
+  @Test(arguments: [11, 20, 22]) func aRequestThatEveryNodeAlwaysRefusesIsNamed(code: Int) throws {
+    var run = SimulatedRun(.kafka) { type, _ in
+      type == "list_committed_offsets" ? .error(code) : nil
     }
     run.options.operationCount = 200
-    #expect(
-      lastLines(try run.trials().strict).contains("Every list_committed_offsets request failed"))
+    let strict = try run.trials().strict
+    #expect(lastLines(strict).contains("Every list_committed_offsets request failed"))
+    #expect(strict.judgement.exitStatus == 1 && strict.judgement.warnings.isEmpty)
   }
 
   @Test(arguments: [(120, false), (600, true)])
@@ -172,6 +255,8 @@ struct HalfFinishedNodeTests {
       (partition(isolating: 1), nil, .error(10), true),
       (partition(isolating: 2), nil, .noReply, false),
       (partition(isolating: 1), 1_000_000_000, .noReply, true),
+      (.partition(Grudge(.minorityThird, cutting: Links(endpointCount: 3))), nil, .noReply, true),
+      (.kill([]), nil, .noReply, true),
     ] as [(FaultEvent, UInt64?, SimulatedRun.Mistake, Bool)])
   func failuresCountOnlyIfNoFaultExplainsThem(
     event: FaultEvent, end: UInt64?, mistake: SimulatedRun.Mistake, isAccused: Bool

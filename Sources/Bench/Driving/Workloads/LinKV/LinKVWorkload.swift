@@ -43,9 +43,11 @@ struct LinKVWorkload: ~Copyable, Workload {
     return WorkloadDescription(
       workload: name,
       rpcs: [
-        RPC("read", key, reply: "read_ok", RPC.Member("value", .value)),
+        RPC("read", key, reply: "read_ok", RPC.Member("value", .value), isConditional: true),
         RPC("write", key, RPC.Member("value", .value), reply: "write_ok"),
-        RPC("cas", key, RPC.Member("from", .value), RPC.Member("to", .value), reply: "cas_ok"),
+        RPC(
+          "cas", key, RPC.Member("from", .value), RPC.Member("to", .value), reply: "cas_ok",
+          isConditional: true),
       ],
       validSummary:
         "The operations on each key have an order in which each read returns what was written last.",

@@ -48,27 +48,48 @@ extension RunDiagnostics {
   func outcomes(of rpcs: [RPC]) -> RequestOutcomes {
     let nodes: [Int] = index.operations.map { Int(operations.parties.node(of: $0.process)) }
     var outcomes: RequestOutcomes = RequestOutcomes(rpcs, nodeCount: (nodes.max() ?? 0) + 1)
+    // Without messages, a node is known only by its index in the log's list.
+    if journal.calls.allSatisfy(\.isEmpty), let names: [String] = log?.nodes,
+      names.count >= outcomes.nodeCount
+    {
+      outcomes.nodeNames = names.prefix(outcomes.nodeCount).map { PrintableText.of($0) }
+    }
+    // The index of the type that stands for a kind of operation with several requests.
+    var operationTypes: [String: Int] = [:]
     for (number, operation) in index.operations.enumerated() where operation.sendsRequest {
+      let name: String = operation.name.rawValue
       // An operation makes its requests in the order of `rpcs`, each after the success of the one before.
-      let possible: [Int] = rpcs.indices.filter {
-        rpcs[$0].operationName == operation.name.rawValue
-      }
-      // Only the journal shows whether a poll or its commit has failed.
-      if possible.count > 1, operation.calls.isEmpty, !operation.isOK { continue }
-      let made: ArraySlice<Int> = possible.prefix(max(operation.calls.count, 1))
-      for rpc in made.dropLast(operation.isOK ? 0 : 1) { outcomes[rpc, nodes[number]].okCount += 1 }
-      let failure: RequestOutcomes.Failure? =
-        switch operation.error {
-        case .timeout: .timeout
-        case .malformedReply: .malformedReply
-        case .errorReply: index.failures[number].map { .error(ErrorReply($0.error).number) }
-        case .noClient, .other, nil: nil
+      let possible: [Int] = rpcs.indices.filter { rpcs[$0].operationName == name }
+      var made: [Int] = Array(possible.prefix(max(operation.calls.count, 1)))
+      if possible.count > 1 {
+        let whole: Int = operationTypes[name] ?? outcomes.addType(forOperation: name)
+        operationTypes[name] = whole
+        if operation.isOK {
+          made.append(whole)
+        } else if operation.calls.isEmpty {
+          // Only the journal shows whether a poll or its commit has failed.
+          made = [whole]
         }
-      guard let failure, let rpc: Int = made.last else { continue }
-      outcomes[rpc, nodes[number]].record(
+      }
+      for type in made.dropLast(operation.isOK ? 0 : 1) {
+        outcomes[type, nodes[number]].recordSuccess(begun: operation.invoked)
+      }
+      guard let failure: RequestOutcomes.Failure = failure(ofOperation: number),
+        let type: Int = made.last
+      else { continue }
+      outcomes[type, nodes[number]].record(
         failure, begun: operation.invoked, ended: operation.completed)
     }
     return outcomes
+  }
+
+  private func failure(ofOperation number: Int) -> RequestOutcomes.Failure? {
+    switch index.operations[number].error {
+    case .timeout: .timeout
+    case .malformedReply: .malformedReply
+    case .errorReply: index.failures[number].map { .error(ErrorReply($0.error).number) }
+    case .noClient, .other, nil: nil
+    }
   }
 
   private func journalFailures() -> [Failure] {

@@ -11,10 +11,19 @@ struct StoredMessages {
   let endpoints: EndpointNumbers
   private(set) var log: DeliveryLog = DeliveryLog()
   private(set) var faults: [InjectedFault] = []
+  /// The indices of the partitions that the history shows to block no link.
+  ///
+  /// The links in `faults` cannot show that, because they omit the nodes that the journal does not know.
+  private var emptyPartitions: Set<Int> = []
   /// Whether it is certain that the nodes sent no messages to each other or to a service.
   let areNone: Bool
   /// Whether it is certain that every message arrived.
   private(set) var haveAllArrived: Bool
+
+  /// The partitions that may have had an effect.
+  var effectiveFaults: [InjectedFault] {
+    faults.indices.filter { !emptyPartitions.contains($0) }.map { faults[$0] }
+  }
 
   /// Whether a message took so long that a correct node's own timeout may have fired.
   var areSlow: Bool { log.entries.contains { $0.endedAt.since($0.sentAt) > Self.slowNanoseconds } }
@@ -66,24 +75,29 @@ struct StoredMessages {
       let grudge: Grudge = Grudge(shape, cutting: Links(endpointCount: endpoints.nodeCount))
       faults.append(InjectedFault(.partition(grudge), start: UInt64(line.time)))
     } else if let last: InjectedFault = faults.last, case .partition(let grudge) = last.event,
-      let links: Links = try? droppedLinks(in: value)
+      let (links, isEmpty): (Links, Bool) = try? droppedLinks(in: value)
     {
+      if isEmpty { emptyPartitions.insert(faults.count - 1) }
       faults[faults.count - 1] = InjectedFault(
         .partition(Grudge(grudge.shape, cutting: links)), start: last.start)
     }
   }
 
   /// Parses `[:isolated {"n1" #{"n0"}}]`, which means that n1 receives nothing from n0.
-  private func droppedLinks(in value: [UInt8]) throws -> Links {
+  ///
+  /// - Returns: the links between the known nodes, and whether there is no link at all.
+  private func droppedLinks(in value: [UInt8]) throws -> (links: Links, isEmpty: Bool) {
     var json: JSONEmitter = JSONEmitter()
     var scanner: EDNScanner = EDNScanner(value.bytes)
     try scanner.convertValue(to: &json)
     let document: JSONDocument = try JSONDocument(json.bytes)
     var links: Links = Links(endpointCount: endpoints.nodeCount)
+    var isEmpty: Bool = true
     var receivers: JSONViewValues = try document[1].values()
     while let list: JSONView = receivers.next() {
       var senders: JSONViewValues = try list.values()
       while let sender: JSONView = senders.next() {
+        isEmpty = false
         guard case .node(let source) = Self.endpoint(try sender.string()),
           case .node(let destination) = Self.endpoint(receivers.name),
           max(source, destination) < endpoints.nodeCount
@@ -91,7 +105,7 @@ struct StoredMessages {
         links.insert(from: source, to: destination)
       }
     }
-    return links
+    return (links, isEmpty)
   }
 
   private static func endpoint(_ name: String) -> Endpoint? {

@@ -106,16 +106,21 @@ final class StoredRun {
   /// The problems between the nodes and Maelstrom, which are reported before the workload's anomalies.
   var diagnostics: [Anomaly] { diagnosticsBuilder.anomalies() }
 
+  func disturbances(_ messages: StoredMessages) -> Disturbances {
+    Disturbances(
+      faults: messages.effectiveFaults, isNetworkDisturbed: messages.areSlow,
+      hasLateReplies: journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil })
+  }
+
   /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
   ///
   /// - Returns: `nil` if the workload is not known, or if Maelstrom stopped reading a node.
-  func excusedRequests(_ messages: StoredMessages) -> RequestOutcomes? {
+  func requests(excusedBy disturbances: Disturbances) -> RequestOutcomes? {
     guard let workload: WorkloadDescription = workload?.description,
       log?.rejectedLines.isEmpty ?? true
     else { return nil }
     var outcomes: RequestOutcomes = diagnosticsBuilder.outcomes(of: workload.rpcs)
-    let isLate: Bool = journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil }
-    outcomes.excuse(by: messages.faults, in: workload, isDisturbed: isLate || messages.areSlow)
+    outcomes.excuse(by: disturbances, in: workload)
     return outcomes
   }
 
