@@ -18,6 +18,28 @@ import MKLinePipeline
 /// - It reads through windows of constant size. Once a position has a known bound (`isBefore`), the compiler
 ///   removes most bounds checks.
 struct CanonicalRequestParser {
+  /// The positions in the first window before which the fields must end, with the literals that follow them.
+  ///
+  /// They are counted back from the end of the window, which has 256 bytes: each bound leaves room for the next
+  /// field. A request that exceeds one takes a slower path, so they affect only speed.
+  private enum Bound {
+    /// 208: `sendEnding` has 24 bytes, and three words cover the digits of `msg_id` and the end of the line.
+    @inline(__always)
+    static var afterPayload: UInt { UInt(LineFeed.slackByteCount) - 48 }
+    /// 192: an integer payload has at most fifteen digits, in two words.
+    @inline(__always)
+    static var afterKey: UInt { afterPayload - 16 }
+    /// 160: the literals around a key have 14 bytes, which leaves 18 for the key.
+    @inline(__always)
+    static var afterDestination: UInt { afterKey - 32 }
+    /// 96: the literal after `dest` has 11 bytes, which leaves 53 for the name.
+    @inline(__always)
+    static var afterSource: UInt { afterDestination - 64 }
+    /// 32: the literals around `src` have 18 bytes, which leaves 46 for the name.
+    @inline(__always)
+    static var afterID: UInt { afterSource - 64 }
+  }
+
   private var idLength = ExpectedLength()
   private var destinationLength = ExpectedLength()
   private var messageIDLength = ExpectedLength()
@@ -36,24 +58,25 @@ struct CanonicalRequestParser {
     var matcher = JSONMatcher(window)
     guard
       matcher.advance(over: "{\"id\":"), matcher.plainDigits(&idLength) != nil,
-      matcher.isBefore(32),
+      matcher.isBefore(Bound.afterID),
       matcher.advance(over: ",\"src\":\""),
       let source = matcher.plainString(before: "\",\"dest\":\""), source.count > 0,
-      matcher.isBefore(96),
+      matcher.isBefore(Bound.afterSource),
       let destination = matcher.plainString(&destinationLength, before: "\",\"body\":{\""),
-      matcher.isBefore(160)
+      matcher.isBefore(Bound.afterDestination)
     else { return nil }
 
     let operation: Request.Operation
     if matcher.advance(over: "key\":\"") {
       guard
-        let (key, word) = matcher.plainStringAndWord(before: "\",\"msg\":"), matcher.isBefore(192)
+        let (key, word) = matcher.plainStringAndWord(before: "\",\"msg\":"),
+        matcher.isBefore(Bound.afterKey)
       else { return nil }
       let payloadStart = start &+ matcher.position
       let payload: JSONSlice
       // The length of a payload is not predicted: Maelstrom's alternate between one digit and two.
       if matcher.plainInteger() != nil, case let payloadEnd = start &+ matcher.position,
-        matcher.isBefore(208),
+        matcher.isBefore(Bound.afterPayload),
         matcher.advance(over: Self.sendEnding)
       {
         payload = JSONSlice(start: payloadStart, end: payloadEnd)
