@@ -44,6 +44,46 @@
     interrupting(path) { unlinkat(AT_FDCWD, path, 0) }
   }
 
+  /// The stream that `opendir` has returned for an interrupted path, and its calls of `readdir` so far.
+  private let interruptedStream = Mutex<(address: Int, callCount: Int)>((0, 0))
+  /// The directory whose stream is interrupted.
+  private let interruptedDirectory = Mutex("")
+
+  @_cdecl("opendir")
+  func interruptibleOpendir(_ path: UnsafePointer<CChar>) -> OpaquePointer? {
+    let descriptor = interrupting(path) { open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) }
+    guard descriptor >= 0, let stream = fdopendir(descriptor) else { return nil }
+    if interruptedDirectory.withLock({ $0 == String(cString: path) }) {
+      interruptedStream.withLock { $0 = (Int(bitPattern: stream), 0) }
+    }
+    return stream
+  }
+
+  private typealias Readdir = @convention(c) (OpaquePointer) -> UnsafeMutablePointer<dirent>?
+
+  /// On 64-bit systems, the C library has the same function under this second name.
+  private let systemReaddir = unsafeBitCast(dlsym(nil, "readdir64"), to: Readdir.self)
+
+  /// Interrupts every second call on the interrupted stream.
+  @_cdecl("readdir")
+  func interruptibleReaddir(_ stream: OpaquePointer) -> UnsafeMutablePointer<dirent>? {
+    let isInterrupted = interruptedStream.withLock { state in
+      guard state.address == Int(bitPattern: stream) else { return false }
+      state.callCount += 1
+      return state.callCount % 2 == 1
+    }
+    guard isInterrupted else {
+      let entry = systemReaddir(stream)
+      // Another test may get a stream at the same address.
+      if entry == nil {
+        interruptedStream.withLock { if $0.address == Int(bitPattern: stream) { $0.address = 0 } }
+      }
+      return entry
+    }
+    errno = EINTR
+    return nil
+  }
+
   @Suite struct SystemFilesTests {
     @Test func aSyncThatASignalInterruptsIsRepeated() throws {
       let directory = try TemporaryFolder()
@@ -65,7 +105,20 @@
       try files.rename(paths[1], to: paths[2])
       try files.remove(paths[2])
       #expect(try files.names(in: paths[0]).isEmpty)
-      #expect(interruptedPaths.withLock { $0.isEmpty })
+      #expect(interruptedPaths.withLock { $0.isDisjoint(with: paths) })
+    }
+
+    /// A listing that started again after each interruption would never end.
+    @Test func aListingThatSignalsInterruptContinues() throws {
+      let directory = try TemporaryFolder()
+      let files = SystemFiles()
+      let names = ["a", "b", "c"]
+      for name in names { try files.close(files.open("\(directory.path)/\(name)", .creating)) }
+      interruptedDirectory.withLock { $0 = directory.path }
+      interruptedPaths.withLock { _ = $0.insert(directory.path) }
+      #expect(try files.names(in: directory.path).sorted() == names)
+      #expect(interruptedPaths.withLock { !$0.contains(directory.path) })
+      #expect(interruptedStream.withLock { $0.callCount } > 2 * names.count)
     }
 
     /// The base directory differs from the test's working directory.
