@@ -241,6 +241,26 @@ import Testing
     cluster.expect(0, .poll(records: "[0,\(letters(200_000))]"))
   }
 
+  /// A slow link can deliver messages of a peer's earlier start for a long time.
+  @Test func delayedMessagesOfAnEarlierStartDoNotResetTheReorderingWindow() throws {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(1, .commit(#"{"other":0}"#))
+    let delayed = try #require(cluster.deliver().first { $0.contains(#""src":"n1""#) })
+    cluster.restart(1)
+    cluster.deliver()
+    cluster.expect(0, .send(letters(200_000), at: 0))
+    var copyCount = 0
+    for index in 1...20 {
+      _ = cluster.receive(delayed, to: 0)
+      cluster.expect(1, .commit(#"{"other":\#(index)}"#))
+      let sent = cluster.deliver(milliseconds: 500) { $0.utf8.count > 200_000 ? nil : $0 }
+      copyCount += sent.count { $0.utf8.count > 200_000 }
+    }
+    // The window doubles from 10 ms, so the twelfth copy is due after more than ten seconds.
+    #expect(copyCount <= 12)
+  }
+
   @Test func theLossOfSmallMessagesDelaysNoRetransmission() {
     let cluster = ManualCluster(nodeCount: 2)
     cluster.deliver()

@@ -107,7 +107,12 @@ struct ClusterPlan {
     let speed = load * random.pick([1, 4, 20]) / 2
     link = LimitedLink(
       bytesPerSecond: speed, queueByteCountMax: random.pick([speed / 10, speed, .max]))
-    isLinkShared = random.oneIn(4)
+    // A shared link can delay a message beyond a whole recovery. If a node may lose data while another
+    // recovers, that breaks the assumption under "Recovery" in docs/formats.md.
+    let hasOverlappingLosses = outages.contains {
+      [.wipeOutOfTurn, .powerFailure, .powerFailureOfAllNodes].contains($0)
+    }
+    isLinkShared = random.oneIn(4) && !hasOverlappingLosses
   }
 
   /// Draws a few kinds of outages, so that each kind is frequent in some plans.
