@@ -45,10 +45,9 @@ struct OperationTotals {
   ///
   /// - Parameter ordinaryErrors: the errors that are correct answers in this workload.
   func remark(ordinaryErrors: [StandardErrorCode]) -> String? {
-    let reasons: [(key: RequestOutcomes.Failure, value: Int)] = requests.failures.byFrequency.filter
-    {
-      !ordinaryErrors.map { .error($0.rawValue) }.contains($0.key)
-    }
+    let ordinary: [RequestOutcomes.Failure] = ordinaryErrors.map { .error($0.rawValue) }
+    let reasons: [(key: RequestOutcomes.Failure, value: Int)] =
+      requests.failures.byFrequency.filter { !ordinary.contains($0.key) }
     guard Double(reasons.reduce(0) { $0 + $1.value }) > Self.failedShareMax * Double(count) else {
       return nil
     }

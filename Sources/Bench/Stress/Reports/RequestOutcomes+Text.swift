@@ -30,6 +30,6 @@ extension [RequestOutcomes.Failure: Int] {
     sorted { ($1.value, $0.key.text) < ($0.value, $1.key.text) }
   }
 
-  /// `4 timed out and 1 got error 13`.
+  /// `4 timed out, 1 got error 13`.
   var text: String { byFrequency.listed { "\(Quantity.grouped($1)) \($0.text)" } }
 }
