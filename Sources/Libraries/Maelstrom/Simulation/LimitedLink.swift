@@ -8,7 +8,7 @@ package struct LimitedLink {
   /// The total size of the messages that the link has accepted.
   package private(set) var carriedByteCount: Int = 0
   /// When the link will have carried all of them.
-  private var idleTime: Instant = Instant(nanoseconds: 0)
+  private(set) var idleTime: Instant = Instant(nanoseconds: 0)
 
   package init(bytesPerSecond: Int, queueByteCountMax: Int = .max) {
     self.bytesPerSecond = bytesPerSecond

@@ -126,12 +126,14 @@ final class ClusterSimulation {
   ///
   /// If messages are so small that each carries one record and they are reordered, about one is
   /// applied per second, and a recovery sends all records three times. That gives the time limit.
-  /// It ends earlier after two minutes without a new acknowledgement.
+  /// It ends earlier after two minutes without a new acknowledgement. The time that the links need for
+  /// what is already in their queues is added to both.
   ///
   /// A shared link gets ten minutes. A message may need 24 s by itself, and it finishes together with
   /// the dozen copies that are sent while the reordering window grows.
   private func wait(until isDone: () -> Bool) -> Bool {
-    let pauseMax = Duration.seconds(plan.isLinkShared ? 600 : 120)
+    let queuedSeconds = network.limitedLinks.values.map { $0.idleTime.seconds(since: now) }.max()
+    let pauseMax = Duration.seconds((plan.isLinkShared ? 600 : 120) + (queuedSeconds ?? 0))
     let end = network.time + pauseMax + .seconds(3 * requestCount)
     var progress: [Int64] = []
     while network.time < end, states.map(\.acknowledgedFloorSum) != progress, !hasFailed,
