@@ -129,11 +129,12 @@ final class ClusterSimulation {
   /// It ends earlier after two minutes without a new acknowledgement. The time that the links need for
   /// what is already in their queues is added to both.
   ///
-  /// A shared link gets ten minutes. A message may need 24 s by itself, and it finishes together with
-  /// the dozen copies that are sent while the reordering window grows.
+  /// On a shared link, a message may need 24 s by itself, and finishes together with the dozen copies
+  /// that are sent while the reordering window grows. One more copy per minute then takes up to half
+  /// of the link, which doubles the time.
   private func wait(until isDone: () -> Bool) -> Bool {
-    let queuedSeconds = network.limitedLinks.values.map { $0.idleTime.seconds(since: now) }.max()
-    let pauseMax = Duration.seconds((plan.isLinkShared ? 600 : 120) + (queuedSeconds ?? 0))
+    let pauseMax = Duration.seconds(
+      plan.isLinkShared ? 2 * (queuedSeconds + 360) : queuedSeconds + 120)
     let end = network.time + pauseMax + .seconds(3 * requestCount)
     var progress: [Int64] = []
     while network.time < end, states.map(\.acknowledgedFloorSum) != progress, !hasFailed,
@@ -146,6 +147,16 @@ final class ClusterSimulation {
       checker.fail(.everythingFitsEverywhere, "\(states.flatMap(\.errors))")
     }
     return false
+  }
+
+  /// An upper bound for the time in which the links carry what they have accepted so far.
+  private var queuedSeconds: Double {
+    guard let link = plan.link else { return 0 }
+    let ordered = network.limitedLinks.values.map { $0.idleTime.seconds(since: now) }
+    let shared = network.sharedLinks.values.map {
+      Double($0.carriedByteCount) / Double(link.bytesPerSecond)
+    }
+    return (ordered + shared).max() ?? 0
   }
 
   /// Waits until no node has anything left to do, and returns whether the run can continue.
