@@ -98,7 +98,7 @@ import Testing
     #expect(pair.overhead <= 4)
   }
 
-  /// Each copy takes ten times as long as scattered losses would let it.
+  /// One copy takes five seconds, so the reordering window must double many times.
   @Test func aBurstCrossesAVerySlowLinkThatReorders() throws {
     let pair = try Pair(bytesPerSecond: 10_000, senders: [0], isShared: true)
     for _ in 0..<200 { pair.send() }

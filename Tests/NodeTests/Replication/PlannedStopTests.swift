@@ -53,13 +53,28 @@ import Testing
     expectSurvivalOfAStop(of: ["[0,\(letters(200_000))]"], in: cluster)
   }
 
-  @Test func aStopDoesNotRepeatAMessageThatIsMerelyInFlight() {
+  /// The outage is too short for the node to send a probe.
+  @Test(arguments: [2, 3, 5]) func aStopAfterAnUnnoticedOutageLosesNothing(nodeCount: Int) {
+    let cluster = ManualCluster(nodeCount: nodeCount)
+    cluster.deliver()
+    for value in 0..<5 {
+      cluster.expect(0, .send("\(value)", at: nodeCount * value))
+      cluster.deliver(milliseconds: 20) { _ in nil }
+    }
+    cluster.inFlight = []
+    expectSurvivalOfAStop(of: (0..<5).map { "[\(nodeCount * $0),\($0)]" }, in: cluster)
+  }
+
+  @Test func aStopRepeatsAMessageInFlightOnceAndAfterTheUnsentUpdates() {
     let cluster = ManualCluster(nodeCount: 2)
     cluster.deliver()
     cluster.expect(0, .send("7", at: 0))
     cluster.wait(milliseconds: 10)
+    // This record waits for the interval.
+    cluster.expect(0, .send("8", to: "other", at: 0))
     cluster.stop(0)
-    #expect(cluster.inFlight.count { $0.line.contains("[0,7]") } == 1)
+    let records = cluster.inFlight.map { $0.line.matches(of: /\[0,\d\]/).map { String($0.0) } }
+    #expect(records == [["[0,7]"], ["[0,8]"], ["[0,7]"]])
   }
 
   /// Stops n0, restarts it without its data, and expects that n1 has these records.
@@ -85,7 +100,8 @@ import Testing
     cluster.stop(0)
     let before = cluster.inFlight.prefix { $0.to == 1 }
     #expect(before.reduce(0) { $0 + $1.line.utf8.count } <= 100_000)
-    #expect(cluster.inFlight.filter { $0.line.contains("[96,2]") }.map(\.to) == [2, 1])
+    // Only after n1's backlog does n2 get the log again, from the record that was in flight.
+    #expect(cluster.inFlight.filter { $0.line.contains("[96,2]") }.map(\.to) == [2, 1, 2])
     #expect(cluster.states[0].exitReport == Self.report("n1, n2"))
   }
 

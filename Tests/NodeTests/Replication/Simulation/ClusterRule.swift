@@ -50,7 +50,7 @@ enum ClusterRule: String, CaseIterable {
     case .recordsBecomeVisible:
       [
         "Every acknowledged record can be polled at every node", "When its input ends",
-        "This includes what a peer may have missed",
+        "It also repeats what a peer has not acknowledged",
       ]
     case .nodesAgreeOnOneOrder: ["Every node returns each record once"]
     case .nothingAppearsBehindAPoll:
@@ -71,7 +71,7 @@ enum ClusterRule: String, CaseIterable {
       [
         "The node stops sending after about two seconds", "It then completes the message",
         "A signal within 0.1 s", "If a peer has not acknowledged",
-        "Without one, data that reaches no peer",
+        "Without one, data that reaches no peer", "A stop saves only", "On a slow output",
         "To replace a disk", "Wait until all nodes show", "Move the clients away", "Stop the node",
       ]
     case .recoveryEnds:
