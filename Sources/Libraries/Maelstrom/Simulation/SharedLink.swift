@@ -24,6 +24,12 @@ package final class SharedLink {
     self.bytesPerSecond = Double(bytesPerSecond)
   }
 
+  /// When the link will have carried the messages under way, if it gets no further ones.
+  package var idleTime: Instant {
+    let byteCount: Double = transfers.reduce(0) { $0 + $1.remainingByteCount }
+    return updateTime.advanced(bySeconds: byteCount / bytesPerSecond)
+  }
+
   /// Adds a message, and calls `finish` when its last byte leaves the link.
   func carry(byteCount: Int, finish: @escaping () -> Void) {
     advance()

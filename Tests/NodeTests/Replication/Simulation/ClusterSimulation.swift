@@ -149,14 +149,11 @@ final class ClusterSimulation {
     return false
   }
 
-  /// An upper bound for the time in which the links carry what they have accepted so far.
+  /// The time that the links need for the bytes that are in their queues now.
   private var queuedSeconds: Double {
-    guard let link = plan.link else { return 0 }
-    let ordered = network.limitedLinks.values.map { $0.idleTime.seconds(since: now) }
-    let shared = network.sharedLinks.values.map {
-      Double($0.carriedByteCount) / Double(link.bytesPerSecond)
-    }
-    return (ordered + shared).max() ?? 0
+    let idleTimes =
+      network.limitedLinks.values.map(\.idleTime) + network.sharedLinks.values.map(\.idleTime)
+    return idleTimes.max()?.seconds(since: now) ?? 0
   }
 
   /// Waits until no node has anything left to do, and returns whether the run can continue.
