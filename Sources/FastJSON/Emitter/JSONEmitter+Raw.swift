@@ -37,6 +37,9 @@ extension JSONEmitter {
 
   /// Removes the last byte of the output.
   ///
+  /// This is meant for raw output. It does not change whether the emitter puts a comma before the next value
+  /// or name, even if it removes a value or a bracket.
+  ///
   /// - Precondition: the output is not empty.
   @inlinable
   @inline(__always)
@@ -46,6 +49,10 @@ extension JSONEmitter {
   }
 
   /// Shortens the output to its first `count` bytes.
+  ///
+  /// This is meant for raw output. It does not restore whether the emitter puts a comma before the next value
+  /// or name, so removing an element can produce `[,2]`, or `[12]` instead of `[1,2]`. If you may have to
+  /// discard a value, write it to a second emitter, and pass its bytes to `raw` once it is complete.
   ///
   /// - Precondition: `count` is in `0...self.count`.
   @inlinable

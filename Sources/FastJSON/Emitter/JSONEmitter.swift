@@ -16,8 +16,9 @@
 /// valid for any strings and numbers: invalid UTF-8 becomes U+FFFD, and infinity and NaN become `null`. The
 /// order of calls is not checked; calls out of order are emitted as they are made and produce invalid JSON.
 ///
-/// For messages of a fixed form, `literal`, `digits` and `run(atMost:_:)` write raw bytes. With these, the
-/// caller writes all punctuation and is responsible for the grammar.
+/// For messages of a fixed form, `literal`, `digits` and `run(atMost:_:)` write raw bytes, and `truncate(to:)`
+/// and `removeLast` remove bytes. With these, the caller writes all punctuation and is responsible for the
+/// grammar.
 @frozen
 public struct JSONEmitter: ~Copyable {
   @usableFromInline var buffer: EmitterBuffer

@@ -15,15 +15,32 @@ struct TranscodedValue: Encodable {
       return
     }
     if let object = try? decoder.container(keyedBy: PlainKey.self) {
-      var container = encoder.container(keyedBy: PlainKey.self)
-      for key in object.allKeys {
-        try container.encode(Self(decoder: object.superDecoder(forKey: key)), forKey: key)
-      }
+      try encodeMembers(of: object, to: encoder)
     } else if var array = try? decoder.unkeyedContainer() {
       var container = encoder.unkeyedContainer()
       while !array.isAtEnd { try container.encode(Self(decoder: array.superDecoder())) }
     } else {
       try encodeScalar(to: encoder)
+    }
+  }
+
+  private func encodeMembers(
+    of object: KeyedDecodingContainer<PlainKey>, to encoder: any Encoder
+  ) throws {
+    func member(_ key: PlainKey) throws -> Self {
+      try Self(decoder: object.superDecoder(forKey: key))
+    }
+    guard let encoder = encoder as? ValueEncoder else {
+      var container: KeyedEncodingContainer<PlainKey> = encoder.container(keyedBy: PlainKey.self)
+      for key in object.allKeys { try container.encode(member(key), forKey: key) }
+      return
+    }
+    // The names are data, and a keyed container would convert them with the key strategy.
+    let container: WriterID = encoder.session.container(.object, of: encoder.id)
+    for key in object.allKeys {
+      try encoder.session.add(member(key), key.stringValue, to: container) {
+        encoder.path.appending(key)
+      }
     }
   }
 

@@ -11,7 +11,10 @@ import FastJSON
 ///     while let event = try reader.next(Event.self) { handle(event) }
 ///
 /// Lines end with LF or CRLF, and blank lines are skipped. A line that fails is consumed, so after an error
-/// you can continue with the next one. The reader holds only the input that has not been consumed yet.
+/// you can continue with the next one.
+///
+/// The reader reuses the space of consumed lines, but its buffer never shrinks. It keeps the memory of its
+/// largest line or backlog until the reader itself is released.
 public struct JSONLinesReader: Sendable {
   /// The length of the longest line that is accepted, in bytes and without its line feed.
   public let maximumLineByteCount: Int
