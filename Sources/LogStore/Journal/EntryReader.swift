@@ -34,12 +34,17 @@ struct EntryReader {
           reason: "malformed entry of kind \(kind.rawValue)")
       }
       guard isAccepted else {
-        throw Failure(
-          position: position,
-          reason: "an entry of kind \(kind.rawValue) contradicts earlier entries")
+        throw Failure(position: position, reason: Self.reason(forRejecting: kind))
       }
       position = end
     }
+  }
+
+  /// Explains a visitor's rejection; that of an application-defined entry may only mean an unknown kind.
+  private static func reason(forRejecting kind: JournalEntryKind) -> String {
+    kind.rawValue >= JournalEntryKind.firstOwn
+      ? "\(JournalError.unacceptedEntryReason) of kind \(kind.rawValue)"
+      : "an entry of kind \(kind.rawValue) contradicts earlier entries"
   }
 
   /// Returns whether the visitor accepted the entry, or nil if the entry is malformed.

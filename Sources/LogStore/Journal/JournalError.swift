@@ -4,7 +4,10 @@ public enum JournalError: Error, Equatable, Sendable {
   case system(FileFailure)
   /// Another process has the journal open and holds the lock on this file.
   case isHeld(lock: String)
-  /// The file is corrupt at this position.
+  /// The file cannot be replayed from this position on.
+  ///
+  /// Either it is corrupt, or the visitor does not accept an application-defined entry. In the second case
+  /// the file may be intact, so read the reason before you repair it.
   case damaged(file: String, position: Int, reason: String)
   /// The file has an unsupported format version.
   case unknownVersion(file: String, version: UInt32)
@@ -34,12 +37,20 @@ func systemCall<Result>(
 }
 
 extension JournalError: CustomStringConvertible {
+  /// The beginning of the reason in `damaged` if the visitor has rejected an application-defined entry.
+  ///
+  /// This has no case of its own, because programs switch over the cases exhaustively.
+  static let unacceptedEntryReason: String = "the visitor does not accept an application's entry"
+
   /// A description of the error for the operator.
   public var description: String {
     switch self {
     case .system(let failure), .noRoom(let failure), .notWritten(let failure):
       failure.description
     case .isHeld(let lock): "another process holds \(lock)"
+    case .damaged(let file, let position, let reason)
+    where reason.hasPrefix(Self.unacceptedEntryReason):
+      "\(file) cannot be replayed: \(reason) at byte \(position)"
     case .damaged(let file, let position, let reason):
       "\(file) is damaged at byte \(position): \(reason)"
     case .unknownVersion(let file, let version):

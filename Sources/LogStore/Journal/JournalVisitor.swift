@@ -1,7 +1,8 @@
 /// Receives the entries of a journal, in the order in which they were written.
 ///
 /// The bytes are valid during the call only. A method returns false if its entry contradicts earlier
-/// ones; the journal is then refused as damaged at that entry.
+/// ones, or is an application-defined entry that the visitor does not accept. The journal is then refused at
+/// that entry, with `JournalError.damaged`.
 public protocol JournalVisitor: ~Copyable {
   /// Receives a record that was appended to the log of `key` at `offset`.
   mutating func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool

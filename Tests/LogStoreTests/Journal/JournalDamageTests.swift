@@ -170,7 +170,13 @@ import Testing
     for refused in entries.indices {
       let found = disk.recover(refusedIndex: refused)
       #expect(found.entries == Array(entries[..<refused]))
-      #expect("\(try #require(found.error))".contains("contradicts earlier entries"))
+      let text = "\(try #require(found.error))"
+      if case .other = entries[refused] {
+        #expect(
+          text.contains("does not accept an application's entry") && !text.contains("damaged"))
+      } else {
+        #expect(text.contains("is damaged") && text.contains("contradicts earlier entries"))
+      }
     }
   }
 

@@ -64,6 +64,20 @@ import Testing
     #expect(eventually { (try? open()) != nil })
   }
 
+  @Test func aJournalWithAnApplicationsEntryIsNotCalledDamaged() throws {
+    let entries = [JournalEntry.other(kind: 16, bytes: [1]), commit]
+    let journal = try open()
+    try journal.append(entries)
+    try journal.close()
+    var table = LogTable(seed: 1)
+    let refusal = error { try Journal.open(in: directory.path, owner: "n0", replayingInto: &table) }
+    #expect(
+      refusal?.description
+        == "\(directory.path)/n0/0000000001.journal cannot be replayed: the visitor does not accept "
+        + "an application's entry of kind 16 at byte 86")
+    _ = try open(expecting: entries)
+  }
+
   @Test func logsAreFilledFromAJournal() throws {
     let journal = try open()
     try journal.append(
