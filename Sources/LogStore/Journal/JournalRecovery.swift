@@ -55,8 +55,8 @@ extension Journal {
     let journal = Journal(
       files, directory, owner: owner, options, lockFile: lockFile, writeState, recovery)
     try journal.confirmFrames()
-    if case .every(let interval) = options.syncPolicy {
-      try systemCall(journal.startSyncing(every: interval))
+    if let timer: SyncTimer = journal.syncTimer {
+      try systemCall(journal.startSyncing(by: timer))
     }
     return journal
   }

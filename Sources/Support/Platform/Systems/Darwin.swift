@@ -110,6 +110,24 @@
     static func send(_ signal: Int32, to thread: UInt) {
       if let thread = unsafe pthread_t(bitPattern: thread) { unsafe pthread_kill(thread, signal) }
     }
+
+    /// Initialises a condition variable for `wait(on:_:until:)`.
+    static func initializeCondition(_ condition: UnsafeMutablePointer<pthread_cond_t>) {
+      // SAFETY: the caller has allocated `condition`.
+      unsafe pthread_cond_init(condition, nil)
+    }
+
+    /// Waits on a condition variable, at most until a time of the monotonic clock.
+    static func wait(
+      on condition: UnsafeMutablePointer<pthread_cond_t>,
+      _ mutex: UnsafeMutablePointer<pthread_mutex_t>, until deadline: Instant
+    ) {
+      // The kernel may not represent a very long wait, and the caller expects an early return anyway.
+      let nanosecondsPerDay: UInt64 = 86_400_000_000_000
+      var time = timespec(nanoseconds: min(deadline.since(MonotonicClock.now), nanosecondsPerDay))
+      // SAFETY: `time` lives through the call, and the caller holds the mutex.
+      unsafe pthread_cond_timedwait_relative_np(condition, mutex, &time)
+    }
   }
 
   /// A periodic timer that sends SIGALRM to this process.

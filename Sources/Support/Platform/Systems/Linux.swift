@@ -156,6 +156,26 @@
     static func detach(_ thread: UInt) { pthread_detach(thread) }
     static func join(_ thread: UInt) { pthread_join(thread, nil) }
     static func send(_ signal: Int32, to thread: UInt) { pthread_kill(thread, signal) }
+
+    /// Initialises a condition variable for `wait(on:_:until:)`.
+    static func initializeCondition(_ condition: UnsafeMutablePointer<pthread_cond_t>) {
+      var attributes = pthread_condattr_t()
+      // SAFETY: `attributes` lives through the calls, and the caller has allocated `condition`.
+      unsafe pthread_condattr_init(&attributes)
+      unsafe pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC)
+      unsafe pthread_cond_init(condition, &attributes)
+      unsafe pthread_condattr_destroy(&attributes)
+    }
+
+    /// Waits on a condition variable, at most until a time of the monotonic clock.
+    static func wait(
+      on condition: UnsafeMutablePointer<pthread_cond_t>,
+      _ mutex: UnsafeMutablePointer<pthread_mutex_t>, until deadline: Instant
+    ) {
+      var time = timespec(nanoseconds: deadline.nanoseconds)
+      // SAFETY: `time` lives through the call, and the caller holds the mutex.
+      unsafe pthread_cond_timedwait(condition, mutex, &time)
+    }
   }
 
   /// A periodic timer that sends SIGALRM to this process.
@@ -200,8 +220,7 @@
     /// Arms the timer to fire once after `nanoseconds`, replacing any earlier setting.
     package static func set(_ timer: Int32, _ nanoseconds: UInt64) {
       var time = itimerspec()
-      time.it_value.tv_sec = time_t(nanoseconds / 1_000_000_000)
-      time.it_value.tv_nsec = Int(nanoseconds % 1_000_000_000)
+      time.it_value = timespec(nanoseconds: nanoseconds)
       // SAFETY: `time` lives through the call, and the old value is not requested.
       unsafe _ = timerfd_settime(timer, 0, &time, nil)
     }

@@ -34,6 +34,13 @@ extension Instant {
   }
 }
 
+extension timespec {
+  init(nanoseconds: UInt64) {
+    self.init(
+      tv_sec: time_t(nanoseconds / 1_000_000_000), tv_nsec: Int(nanoseconds % 1_000_000_000))
+  }
+}
+
 /// Processor time that has been used so far.
 package enum ProcessorClock {
   /// The processor time of the calling thread, in seconds.
