@@ -32,31 +32,43 @@ package struct RequestOutcomes: Sendable {
   package struct Tally: Sendable {
     /// The maximum number of distinct failures; further ones count as errors without a code.
     private static let kindCountMax: Int = 50
-    /// The minimum distance between the beginnings of two `failurePeriods`.
+    /// The minimum distance between the beginnings of two periods in a sample.
     private static let sampleNanoseconds: Int64 = 250_000_000
     /// One last failure proves nothing: the end of the run may have interrupted the request.
-    private static let lastFailureCountMin: Int = 2
+    private static let unservedCountMin: Int = 2
 
     package private(set) var okCount: Int = 0
     package var failures: [Failure: Int] = [:]
     /// When a sample of the failed requests began and ended, in nanoseconds.
     package var failurePeriods: [ClosedRange<Int64>] = []
+
+    /// When the last successful request began.
+    private var lastSuccessAt: Int64 = .min
+    /// The number of requests that began after it, all of which failed.
+    package private(set) var lastFailureCount: Int = 0
+
     /// When the last request began that was served, which means that it succeeded or was refused.
-    package private(set) var lastServedAt: Int64 = .min
-    /// The failures of the requests that began after it; empty if none was served.
-    package private(set) var lastFailures: [Failure: Int] = [:]
+    private var lastServedAt: Int64 = .min
+    /// The number of requests that began after it; 0 if none was served.
+    private var unservedCount: Int = 0
+    /// When a sample of those requests began and ended.
+    package var unservedPeriods: [ClosedRange<Int64>] = []
 
     package init() {}
 
     package var failureCount: Int { failures.values.reduce(0, +) }
 
+    package var requestCount: Int { okCount + failureCount }
+
     package var servedCount: Int { okCount + failures.filter(\.key.isRefusal).values.reduce(0, +) }
 
-    /// Whether the handler served requests, and then only failed.
-    package var hasStopped: Bool { lastFailures.values.reduce(0, +) >= Self.lastFailureCountMin }
+    /// Whether the handler served requests, but not the last ones.
+    package var endsUnserved: Bool { unservedCount >= Self.unservedCountMin }
 
     package mutating func recordSuccess(begun: Int64) {
       okCount += 1
+      lastSuccessAt = max(lastSuccessAt, begun)
+      lastFailureCount = 0
       markServed(begun: begun)
     }
 
@@ -64,27 +76,39 @@ package struct RequestOutcomes: Sendable {
       let hasRoom: Bool = failures.count < Self.kindCountMax || failures[failure] != nil
       let counted: Failure = hasRoom || failure == .timeout ? failure : .error(nil)
       failures[counted, default: 0] += 1
+      let period: ClosedRange<Int64> = begun...max(begun, ended)
+      Self.sample(period, into: &failurePeriods)
+      if begun >= lastSuccessAt { lastFailureCount += 1 }
       if failure.isRefusal {
         markServed(begun: begun)
       } else if lastServedAt != .min, begun >= lastServedAt {
-        lastFailures[counted, default: 0] += 1
+        unservedCount += 1
+        Self.sample(period, into: &unservedPeriods)
       }
-      let earliest: Int64 =
-        failurePeriods.last.map { $0.lowerBound &+ Self.sampleNanoseconds } ?? .min
-      if begun >= earliest { failurePeriods.append(begun...max(begun, ended)) }
     }
 
-    /// Adds the tally of another node or run; its last failures count only if its handler has stopped.
+    /// Adds the tally of another node or run.
     package mutating func add(_ other: Tally) {
       okCount += other.okCount
       failures.merge(other.failures, uniquingKeysWith: +)
       failurePeriods += other.failurePeriods
-      if other.hasStopped { lastFailures.merge(other.lastFailures, uniquingKeysWith: +) }
+      lastFailureCount += other.lastFailureCount
+      // Single last failures of several nodes or runs must not add up to a series.
+      guard other.endsUnserved else { return }
+      unservedCount += other.unservedCount
+      unservedPeriods += other.unservedPeriods
     }
 
     private mutating func markServed(begun: Int64) {
       lastServedAt = max(lastServedAt, begun)
-      if !lastFailures.isEmpty { lastFailures.removeAll() }
+      if unservedCount > 0 { (unservedCount, unservedPeriods) = (0, []) }
+    }
+
+    private static func sample(
+      _ period: ClosedRange<Int64>, into periods: inout [ClosedRange<Int64>]
+    ) {
+      let earliest: Int64 = periods.last.map { $0.lowerBound &+ sampleNanoseconds } ?? .min
+      if period.lowerBound >= earliest { periods.append(period) }
     }
   }
 
@@ -92,6 +116,8 @@ package struct RequestOutcomes: Sendable {
   package var nodeNames: [String]
   package let nodeCount: Int
   private var tallies: [Tally]
+  /// Whether the tallies are sums over the trials of a hunt.
+  package private(set) var isSumOfTrials: Bool = false
 
   /// Creates empty tallies; each type has the index of its schema in `rpcs`.
   package init(_ rpcs: [RPC], nodeCount: Int) {
@@ -136,7 +162,9 @@ package struct RequestOutcomes: Sendable {
     return sum
   }
 
+  /// Adds the outcomes of a trial.
   package mutating func add(_ other: RequestOutcomes) {
+    isSumOfTrials = true
     for index in tallies.indices { tallies[index].add(other.tallies[index]) }
   }
 }

@@ -2,11 +2,15 @@ import MKDriving
 import MKExplaining
 
 // One success keeps a type of request from being unserved, and Maelstrom accepts any number of failures. A
-// handler that seldom answers, or works only at first, therefore shows only in these sentences.
+// handler that seldom answers, or works only at first, therefore shows only in these sentences. They give counts
+// and no cause, because the same counts can come from a dead handler, a partition or chance.
 
 extension RequestOutcomes {
-  /// A handler that stops after at most this many requests gets a warning even if a fault may explain it.
-  private static let earlyStopServedCountMax: Int = 20
+  /// After at most this many served requests, the last failures get a warning even if a fault may explain them.
+  private static let earlyServedCountMax: Int = 20
+  /// A type gets a warning, whatever its errors, if this percentage of at least this many requests failed.
+  private static let failurePercentageMin: Int = 99
+  private static let requestCountMin: Int = 100
 
   /// The warnings about the types of request that succeeded at times.
   ///
@@ -18,39 +22,58 @@ extension RequestOutcomes {
   func warnings(
     besides unserved: [UnservedRequests], areTimeoutsExpected: Bool, decidingRun: String?
   ) -> [String] {
-    let named: [RequestType] = unserved.flatMap(\.types)
-    let warnings: [String] = types.indices.filter { !named.contains(types[$0]) }.flatMap { type in
-      self.warnings(about: type, areTimeoutsExpected: areTimeoutsExpected)
+    let warnings: [String] = types.indices.flatMap { type in
+      let named: UnservedRequests? = unserved.first { $0.types.contains(types[type]) }
+      return sentences(about: type, besides: named, areTimeoutsExpected: areTimeoutsExpected)
+        .map { $0 + types[type].ambiguity }
     }
     return warnings.map { Warning.doubtful($0, decidedBy: areTimeoutsExpected ? decidingRun : nil) }
   }
 
-  private func warnings(about type: Int, areTimeoutsExpected: Bool) -> [String] {
-    let noun: String = "\(types[type].name) \(types[type].noun)"
-    var sentences: [String] = []
-    let stoppedNodes: [Int] = (0..<nodeCount).filter { hasStoppedSuspiciously(self[type, $0]) }
-    let stopped: Tally = sum(of: type, on: stoppedNodes)
-    if !stoppedNodes.isEmpty {
-      sentences.append(
-        "\(stoppedNodes.listed { nodeNames[$0] }) stopped serving \(noun)s: "
-          + "\(Quantity.grouped(stopped.servedCount)) \(stopped.servedCount == 1 ? "was" : "were") "
-          + "served, and then \(stopped.lastFailures.text).")
-    }
-    let all: Tally = sum(of: type, on: Array(0..<nodeCount))
+  private func sentences(
+    about type: Int, besides unserved: UnservedRequests?, areTimeoutsExpected: Bool
+  ) -> [String] {
+    // An unserved type without a list of nodes is already reported for the whole cluster.
+    if let unserved, unserved.nodes.isEmpty { return [] }
+    let nodes: [Int] = (0..<nodeCount).filter { self[type, $0].requestCount > 0 }
+    let all: Tally = sum(of: type, on: nodes)
+    if hasNearlyAlwaysFailed(all) { return [failureSentence(about: type, on: nodes)] }
+    guard unserved == nil else { return [] }
+
+    let suspects: [Int] = nodes.filter { endsSuspiciously(self[type, $0]) }
+    var sentences: [String] = suspects.isEmpty ? [] : [failureSentence(about: type, on: suspects)]
     let timeoutCount: Int = all.failures[.timeout] ?? 0
-    let namedCount: Int = stopped.lastFailures[.timeout] ?? 0
-    let count: Int = all.okCount + all.failureCount
-    if timeoutCount > namedCount, !areTimeoutsExpected || 2 * timeoutCount > count {
-      sentences.append(
-        "\(Quantity.grouped(timeoutCount)) of \(Quantity.counted(count, noun)) timed out.")
+    let namedCount: Int = sum(of: type, on: suspects).failures[.timeout] ?? 0
+    if timeoutCount > namedCount, !areTimeoutsExpected || 2 * timeoutCount > all.requestCount {
+      sentences.append("\(fraction(timeoutCount, of: all, type)) timed out.")
     }
-    return sentences.map { $0 + types[type].ambiguity }
+    return sentences
   }
 
-  /// Returns whether a handler has stopped working either early or without an explanation.
-  private func hasStoppedSuspiciously(_ tally: Tally) -> Bool {
-    guard tally.hasStopped else { return false }
-    return tally.servedCount <= Self.earlyStopServedCountMax
-      || tally.failurePeriods.contains { $0.lowerBound >= tally.lastServedAt }
+  private func hasNearlyAlwaysFailed(_ tally: Tally) -> Bool {
+    tally.requestCount >= Self.requestCountMin
+      && 100 * tally.failureCount >= Self.failurePercentageMin * tally.requestCount
+  }
+
+  /// Returns whether the last requests were not served, either early in the run or without an explanation.
+  private func endsSuspiciously(_ tally: Tally) -> Bool {
+    tally.endsUnserved
+      && (tally.servedCount <= Self.earlyServedCountMax || !tally.unservedPeriods.isEmpty)
+  }
+
+  /// `312 of 370 txn requests on n0, n1 failed, including the last 15: 312 got error 13.`
+  private func failureSentence(about type: Int, on nodes: [Int]) -> String {
+    let tally: Tally = sum(of: type, on: nodes)
+    let lastCount: String = Quantity.grouped(tally.lastFailureCount)
+    let last: String =
+      isSumOfTrials ? "\(lastCount) at the end of a trial" : "the last \(lastCount)"
+    return "\(fraction(tally.failureCount, of: tally, type)) on \(nodes.listed { nodeNames[$0] }) "
+      + "failed\(tally.lastFailureCount > 1 ? ", including \(last)" : ""): \(tally.failures.text)."
+  }
+
+  /// `312 of 370 txn requests`.
+  private func fraction(_ count: Int, of tally: Tally, _ type: Int) -> String {
+    let noun: String = "\(types[type].name) \(types[type].noun)"
+    return "\(Quantity.grouped(count)) of \(Quantity.counted(tally.requestCount, noun))"
   }
 }

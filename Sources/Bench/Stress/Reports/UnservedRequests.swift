@@ -177,13 +177,15 @@ extension RequestOutcomes {
     let recovery: Int64 =
       workload.hasSingleFinalRead
       ? Self.convergingRecoveryNanoseconds : Self.electingRecoveryNanoseconds
+    func isExplained(_ failure: ClosedRange<Int64>) -> Bool {
+      let period: ClosedRange<Int64> = (failure.lowerBound - recovery)...failure.upperBound
+      return disturbances.affectWholeRun
+        || disturbances.faults.contains { $0.period.overlaps(period) }
+    }
     for type in types.indices {
       for node in 0..<nodeCount {
-        self[type, node].failurePeriods.removeAll { failure in
-          let period: ClosedRange<Int64> = (failure.lowerBound - recovery)...failure.upperBound
-          return disturbances.affectWholeRun
-            || disturbances.faults.contains { $0.period.overlaps(period) }
-        }
+        self[type, node].failurePeriods.removeAll(where: isExplained)
+        self[type, node].unservedPeriods.removeAll(where: isExplained)
       }
     }
   }

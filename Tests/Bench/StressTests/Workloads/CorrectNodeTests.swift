@@ -40,7 +40,8 @@ struct CorrectNodeTests {
       #expect(!strict.judgement.reasons.contains { $0.hasPrefix("Every ") }, "\(text)")
       // Without a fault, only a slow start makes a request fail.
       if fault == nil, design != .slowFollower, design != .slowLeader {
-        #expect(!strict.judgement.warnings.contains { $0.contains("stopped serving") }, "\(text)")
+        #expect(
+          !strict.judgement.warnings.contains { $0.contains("including the last") }, "\(text)")
       }
     }
   }

@@ -119,15 +119,17 @@ struct HalfFinishedNodeTests {
     run.options.operationCount = 120
     if hasFault { run.faults = [InjectedFault(.pause([0]), start: 0)] }
     let (lenient, strict) = try run.trials()
-    let start =
-      "  warning: n1 stopped serving \(one.type) requests: 2 were served, and then \(count - 2) "
-    let line = lastLines(strict).split(separator: "\n").first { $0.hasPrefix(start) }
+    // In lin-kv, the first two requests may have been refused, which counts as a failure too.
+    let subject = " of \(count) \(one.type) requests on n1 failed, including the last "
+    let line = lastLines(strict).split(separator: "\n").first {
+      $0.hasPrefix("  warning: ") && $0.contains(subject) && $0.contains(": \(count - 2) ")
+    }
     #expect(line?.contains("The same run without faults") == hasFault, "\(lastLines(strict))")
     #expect(strict.judgement.closingWarningCount > 0)
     #expect(strict.judgement.outcome.unserved.allSatisfy { !$0.isCertain })
     if !hasFault {
       let text = hunt(lenient).text(columnCount: 1000)
-      #expect(text.contains("n1 stopped serving \(one.type) requests"), "\(text)")
+      #expect(text.contains("\(one.type) requests on n1 failed, including "), "\(text)")
     }
   }
 
@@ -140,7 +142,7 @@ struct HalfFinishedNodeTests {
     }
     run.options.nodeCount = 1
     if hasFault { run.faults = [InjectedFault(.pause([0]), start: 5_000_000_000)] }
-    let warning = "n0 stopped serving generate requests: 30 were served, and then 10 got error 13."
+    let warning = "10 of 40 generate requests on n0 failed, including the last 10: 10 got error 13."
     #expect(try run.trials().strict.judgement.warnings == (hasFault ? [] : [warning]))
   }
 
