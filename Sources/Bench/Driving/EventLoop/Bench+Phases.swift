@@ -87,6 +87,7 @@ extension Bench {
       load.figures.nodeProcessorSeconds = max(end - start, 0)
     }
     load.figures.benchProcessorSeconds = after.benchSeconds - before.benchSeconds
+    load.figures.processorCount = System.availableProcessorCount
     load.figures.runQueueSeconds =
       zip(after.runQueueSeconds, before.runQueueSeconds).map { $0 - $1 }.max() ?? 0
   }

@@ -29,6 +29,8 @@ package struct LoadFigures: Sendable {
   /// The nodes' time covers all their processes and threads, and is `nil` if the system does not report it.
   package var nodeProcessorSeconds: Double?
   var benchProcessorSeconds = 0.0
+  /// The number of processors on which the bench and the nodes may run.
+  package var processorCount: Int = 1
   /// The longest time that a thread of a node or of the bench waited for a processor during the load.
   package var runQueueSeconds: Double = 0
 

@@ -8,6 +8,8 @@ struct Disturbances: Sendable {
   var isNetworkDisturbed: Bool = false
   /// Whether requests timed out while the machine could not keep up.
   var isMachineOverloaded: Bool = false
+  /// Whether the nodes themselves kept the processors busy, as they would on an idle machine too.
+  var haveNodesUsedMostProcessorTime: Bool = false
   /// Whether replies arrived after their requests had timed out.
   var hasLateReplies: Bool = false
 
@@ -22,9 +24,9 @@ struct Disturbances: Sendable {
     var changes: [String] = []
     if !faults.isEmpty { changes.append("without faults") }
     if isNetworkDisturbed { changes.append("without delayed or lost messages") }
-    if isMachineOverloaded { changes.append("on an idle machine") }
+    if isMachineOverloaded, !haveNodesUsedMostProcessorTime { changes.append("on an idle machine") }
     if !changes.isEmpty { return "The same run \(changes.joined(separator: " and "))" }
-    // Late replies would excuse the failures of a longer run too.
-    return hasLateReplies ? nil : "A longer run"
+    // Late replies or the nodes' own load would excuse the failures of a longer run too.
+    return affectWholeRun ? nil : "A longer run"
   }
 }

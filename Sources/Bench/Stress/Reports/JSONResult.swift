@@ -48,7 +48,7 @@ extension JSONEmitter {
     member("verdict_of_maelstrom", judgement.outcome.verdictOfMaelstrom.rawValue)
     member("beyond_maelstrom", judgement.outcome.tolerated.map(\.name))
     member("reasons", judgement.reasons)
-    member("warnings", [judgement.overload].compactMap(\.self) + judgement.warnings)
+    member("warnings", judgement.warnings)
     object("workload_figures") { emitter in
       for figure in judgement.check.figures {
         emitter.name(figure.name)

@@ -32,22 +32,22 @@ extension RunJudgement {
     func texts(of kinds: [ProtocolViolationKind]) -> [String] {
       kinds.map { result.violations.text(of: $0, columnCount: columnCount) }
     }
-    var paragraphs: [String] = []
     let isShown: Bool = !result.options.isQuiet || !isSuccess
     // A correct node may answer late once it has been partitioned or paused.
     let kinds: [ProtocolViolationKind] = result.violations.kinds.filter {
       isShown && ($0 != .lateReply || result.disturbances.faults.isEmpty)
     }
+    var paragraphs: [String] = texts(of: kinds.filter { $0 == .flood })
     if let overload, isShown {
       let width: Int = TerminalColumns.sentence(within: columnCount)
-      paragraphs = [
+      paragraphs += [
         TerminalColumns.wrapped(Warning.labelled(overload), head: "", indent: 0, columnCount: width)
           + "\n"
       ]
     }
     paragraphs += texts(of: kinds.filter { $0.consequence == .failsTest })
     if isShown { paragraphs += stderrExcerpts.map(\.text) }
-    paragraphs += texts(of: kinds.filter { $0.consequence != .failsTest })
+    paragraphs += texts(of: kinds.filter { $0.consequence != .failsTest && $0 != .flood })
     paragraphs += reportedFailures.map { $0.text(columnCount: columnCount) }
     // Anomalies that are only hints appear in the output files alone.
     paragraphs += check.anomalies.filter { $0.consequence != .none }

@@ -6,13 +6,14 @@ import MKExplaining
 extension RunJudgement {
   /// Warnings about circumstances that distorted the run, and then about requests that failed.
   ///
-  /// They do not change the verdict.
+  /// They do not change the verdict. A flood comes first, because it can cause all the others.
   var warnings: [String] {
     var warnings: [String] = []
     if let flood: ProtocolViolation = result.violations.examples.first(where: { $0.kind == .flood })
     {
       warnings.append("There was a flood of messages: \(flood.detail).")
     }
+    if let overload { warnings.append(overload) }
     if let violation: ProtocolViolation = result.violations.examples.first(where: {
       $0.kind == .notPaused
     }) {
@@ -22,10 +23,7 @@ extension RunJudgement {
   }
 
   /// The number of warnings that the last line mentions: all of them if one is about requests that failed.
-  var closingWarningCount: Int {
-    guard !outcome.warnings.isEmpty else { return 0 }
-    return warnings.count + (overload == nil ? 0 : 1)
-  }
+  var closingWarningCount: Int { outcome.warnings.isEmpty ? 0 : warnings.count }
 
   /// A run is behind its rate if this share of its operations was never started.
   private static let skippedShareMin: Double = 0.1
@@ -45,10 +43,14 @@ extension RunJudgement {
       || figures.operationCount == 0 || result.violations.count(of: .flood) > 0
     let shortfall: String? = isDistorted ? nil : shortfall
     if result.isMachineOverloaded, shortfall != nil || hasMissedDeadline {
+      let nodes: String = result.options.nodeCount == 1 ? "node itself" : "nodes themselves"
+      let attribution: String =
+        result.haveNodesUsedMostProcessorTime
+        ? "The \(nodes) used most of the processors' time."
+        : "Latencies and timeouts may not be caused by the node."
       return "The machine could not keep up: a node or the bench waited for a processor "
         + "\(Quantity.clamped(result.runQueueShare * 100)) % of the time"
-        + "\(shortfall.map { ", and \($0)" } ?? ""). "
-        + "Latencies and timeouts may not be caused by the node."
+        + "\(shortfall.map { ", and \($0)" } ?? ""). \(attribution)"
     }
     guard !isDistorted else { return nil }
     if let shortfall, figures.benchBusyShare >= Self.benchBusyShareMin {

@@ -152,8 +152,8 @@ struct RunJudgement: Sendable {
     let unserved: [String] = outcome.unserved.map(\.sentence)
     sentences =
       sentences.filter { !unserved.contains($0.0) } + sentences.filter { unserved.contains($0.0) }
-    let overloads: [String] = includingOverload ? [overload].compactMap(\.self) : []
-    sentences += (overloads + warnings).map { (Warning.labelled($0), .warning) }
+    let shown: [String] = warnings.filter { includingOverload || $0 != overload }
+    sentences += shown.map { (Warning.labelled($0), .warning) }
     if let benchFailure { sentences.append(("The bench itself failed: \(benchFailure)", .failure)) }
     return sentences
   }

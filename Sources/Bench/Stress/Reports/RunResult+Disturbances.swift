@@ -12,6 +12,11 @@ extension RunResult {
 
   var isMachineOverloaded: Bool { runQueueShare >= Self.runQueueShareMin }
 
+  /// Whether the nodes used more than half of the available processors' time during the load.
+  var haveNodesUsedMostProcessorTime: Bool {
+    figures.nodeBusyShare.map { 2 * $0 > Double(figures.processorCount) } ?? false
+  }
+
   /// Whether the bench may have delayed or dropped messages at any time of the run.
   private var isNetworkDisturbed: Bool {
     if options.replay != nil { return true }
@@ -27,6 +32,7 @@ extension RunResult {
       faults: injectedFaults.filter { !$0.event.isWithoutEffect },
       isNetworkDisturbed: isNetworkDisturbed,
       isMachineOverloaded: isMachineOverloaded && figures.timeoutCount > 0,
+      haveNodesUsedMostProcessorTime: haveNodesUsedMostProcessorTime,
       hasLateReplies: violations.count(of: .lateReply) + violations.count(of: .clientGone) > 0)
   }
 

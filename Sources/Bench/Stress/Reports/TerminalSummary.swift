@@ -73,7 +73,7 @@ struct TerminalSummary {
   }
 
   private var verdict: String {
-    // The overload was also reported first. It is repeated if it may explain a failure or a warning.
+    // The overload was also reported above. It is repeated if it may explain a failure or a warning.
     let isInDoubt: Bool = !judgement.isSuccess || judgement.closingWarningCount > 0
     let sentences: [String] = judgement.sentences(includingOverload: isInDoubt).map(\.text)
     return ([judgement.headline] + sentences.map { wrapped($0, head: "", indent: 2) })

@@ -93,7 +93,43 @@ import Testing
         if isFlooded { $0.faults.add(.flood, of: "n0", time: 0) }
       }
       let text = TerminalSummary(judgement: judgement).text
-      #expect(text.contains("\ninvalid\n  warning: The machine could not keep up"), "\(text)")
+      let flood = isFlooded ? "  warning: There was a flood of messages: .\n" : ""
+      #expect(
+        text.contains("\ninvalid\n\(flood)  warning: The machine could not keep up"), "\(text)")
+    }
+  }
+
+  /// Each row has the cores that the nodes used, those of the machine, and whether that is most of them.
+  @Test(
+    arguments: [(1.6, 2, true), (0.9, 2, false), (1.6, 8, false), (nil, 1, false)]
+      as [(Double?, Int, Bool)])
+  func nodesThatUseMostOfTheProcessorsAreNotExcused(
+    cores: Double?, processorCount: Int, isMost: Bool
+  ) {
+    let judgement = run { run in
+      (run.figures.runQueueSeconds, run.figures.timeoutCount) = (1, 4)
+      run.figures.nodeProcessorSeconds = cores.map { 2 * $0 }
+      run.figures.processorCount = processorCount
+    }
+    #expect(judgement.overload?.hasSuffix("used most of the processors' time.") == isMost)
+    #expect(judgement.overload?.contains("may not be caused by the node") == !isMost)
+    let disturbances = judgement.result.disturbances
+    #expect(disturbances.decidingRun == (isMost ? nil : "The same run on an idle machine"))
+    #expect(disturbances.affectWholeRun)
+  }
+
+  @Test func everyReportNamesAFloodBeforeTheOverload() throws {
+    let judgement = run {
+      ($0.figures.runQueueSeconds, $0.figures.timeoutCount) = (1, 4)
+      $0.faults.add(.flood, of: "n0", time: 0)
+    }
+    for (text, flood) in [
+      (judgement.problems(columnCount: nil).joined(), "flood by n0"),
+      (JSONResult.text(of: judgement), "There was a flood"),
+      (HTMLReport(judgement: judgement).html, "There was a flood"),
+    ] {
+      let overload = try #require(text.firstRange(of: "The machine could not keep up"))
+      #expect(text[..<overload.lowerBound].contains(flood))
     }
   }
 
