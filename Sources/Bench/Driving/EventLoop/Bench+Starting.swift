@@ -81,6 +81,7 @@ extension Bench {
 
   /// Sends `init`, and the workload's setup request if it has one, and waits for the answers.
   mutating func initialize() throws(BenchFailure) {
+    setTime()
     for node in 0..<nodes.count { load.requestInitialization(of: node) }
     try waitForReplies(to: "init", nanoseconds: Load.initTimeoutNanoseconds)
     if nodes.count > 1, options.trial == nil {

@@ -32,11 +32,14 @@ extension Bench {
     let replyCount: Int = load.awaitedReplyCount
     var hasRead = false
     for node in 0..<nodes.count where isReadable(node) {
-      if nodes[node].mayHaveOutput || mayRelease, fillInput(of: node) {
+      // The result of the last sleep is older than `start`, so it cannot show that a pipe is still empty.
+      let mustRead: Bool = mayRelease || load.awaitsInitialization(of: node)
+      if nodes[node].mayHaveOutput || mustRead, fillInput(of: node) {
         hasRead = true
         handleLines(of: node)
         detectWritesWhilePaused(of: node)
       } else if !nodes[node].isGone {
+        load.recordEmptyPipe(of: node, at: start)
         nodes[node].watermark.recordEmptyPipe(
           position: nodes[node].input.position, at: timeoutClock.now)
       }

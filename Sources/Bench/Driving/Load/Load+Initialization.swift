@@ -22,8 +22,8 @@ struct Initialization: Equatable {
   /// Whether it was the workload's setup request rather than `init`.
   var isSetup = false
   var standing = Standing.none
-  /// When the answer was read.
-  var answeredAt: Instant?
+  /// The latest time at which the node had certainly not written its answer.
+  var unansweredAt: Instant = 0
   /// Whether the node has sent a message to a peer, or has been sent one.
   var hasPeerTraffic: Bool = false
 }
@@ -31,7 +31,7 @@ struct Initialization: Equatable {
 extension Load {
   /// How long Maelstrom waits for `init_ok`.
   static let initTimeoutNanoseconds: UInt64 = 10_000_000_000
-  /// Half of the wait after `init` that is safe in Maelstrom, because the bench may have read `init_ok` late.
+  /// Half of the wait after `init` that is safe in Maelstrom, because a node may begin to wait before it answers.
   ///
   /// Maelstrom takes longer to start more nodes, so that wait is 0.4 s for up to five, and otherwise a second.
   private var earlyNanoseconds: UInt64 { nodes.count <= 5 ? 200_000_000 : 500_000_000 }
@@ -41,7 +41,7 @@ extension Load {
   /// At the first start the client has the node's number; after a restart it has a new name.
   mutating func requestInitialization(of node: Int) {
     let client = phase == .initial ? node : clients.allocateName()
-    initializations[node] = Initialization(client: client, standing: .underWay)
+    initializations[node] = Initialization(client: client, standing: .underWay, unansweredAt: now)
     let names = nodes.all.map { "\"\($0)\"" }
     let members = "\"node_id\":\(names[node]),\"node_ids\":[\(names.joined(separator: ","))]"
     send(to: node, "init", members, from: client)
@@ -85,21 +85,32 @@ extension Load {
     let reason = refusal(of: line, from: node, awaited)
     initializations[node].standing =
       reason.map { .failed(answer: "\($0)\n\(text(of: line))") } ?? .done
-    initializations[node].answeredAt = now
     return true
+  }
+
+  /// Whether the start of the run waits for a node's answer.
+  func awaitsInitialization(of node: Int) -> Bool {
+    phase == .initial && initializations[node].standing == .underWay
+  }
+
+  /// Records that a read which began at `time` or later has found no output of a node.
+  mutating func recordEmptyPipe(of node: Int, at time: Instant) {
+    if awaitsInitialization(of: node) { initializations[node].unansweredAt = time }
   }
 
   /// Records a message between nodes before the load; returns whether Maelstrom might not have started the
   /// receiver yet.
   ///
-  /// Only a node's first message counts, and only if the node has received nothing but `init`.
+  /// Only a node's first message counts, and only if the node has received nothing but `init`. The bench may
+  /// read both `init_ok` and the message late. But the node wrote the first after `unansweredAt` and the second
+  /// before `now`, so a delay of the bench can only make the message seem later than it was.
   mutating func registerPeerMessage(from sender: Int, to receiver: Int) -> Bool {
     guard sender != receiver else { return false }
     let state: Initialization = initializations[sender]
     initializations[sender].hasPeerTraffic = true
     initializations[receiver].hasPeerTraffic = true
-    return !state.isSetup && !state.hasPeerTraffic
-      && now.since(state.answeredAt ?? now) < earlyNanoseconds
+    guard !state.isSetup, !state.hasPeerTraffic else { return false }
+    return state.standing == .underWay || now.since(state.unansweredAt) < earlyNanoseconds
   }
 
   /// Fails the initialisation if a node sends its reply to a node instead of the waiting client.

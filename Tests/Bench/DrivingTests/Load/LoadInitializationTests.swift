@@ -54,6 +54,27 @@ import Testing
       faults.examples.map(\.node) == reported && faults.kinds.allSatisfy { $0 == .earlyMessage })
   }
 
+  /// The bench reads `init_ok` and a message together, a second after `init`.
+  ///
+  /// Each row has the milliseconds at which it last found the pipe empty, and whether the node is reported.
+  @Test(arguments: [(nil, false), (400, false), (800, false), (980, true)] as [(UInt64?, Bool)])
+  func aMessageIsEarlyOnlyIfNoDelayOfTheBenchExplainsIt(emptyAt: UInt64?, isReported: Bool) throws {
+    var load = try load()
+    if let emptyAt { load.recordEmptyPipe(of: 2, at: Instant(nanoseconds: emptyAt * 1_000_000)) }
+    load.advance(to: 1_000_000_000)
+    _ = load.receive(initOK(2))
+    load.recordEmptyPipe(of: 2, at: load.now)
+    let violation = load.receive(hello("n2", "n0"))
+    #expect(violation?.kind == (isReported ? .earlyMessage : nil))
+  }
+
+  @Test func aMessageBeforeInitOKIsEarlyHoweverLateItIsRead() throws {
+    var load = try load()
+    load.advance(to: 5_000_000_000)
+    let violation = load.receive(hello("n2", "n0"))
+    #expect(violation?.kind == .earlyMessage)
+  }
+
   @Test func theEarliestUnansweredRequestIsRetained() throws {
     var load = try Load(nodeCount: 2)
     load.becomeIdle(1)
