@@ -11,20 +11,35 @@ import Testing
 
   /// Replies that expire while the reader stalls are dropped, and later requests are answered.
   @Test func nodeDropsLateRepliesAndContinues() throws {
-    let node = try NodeProcess(["--reply-deadline", "1"]).initialized()
-    try node.expect([.send(letters(30_000), at: 0)])
-    // This is one short write, which a pipe delivers atomically. The node would not read later
-    // polls until its reader had consumed the current reply.
-    let polls = Array(repeating: Turn.poll(records: "[0,\(letters(30_000))]"), count: 20)
-    try node.feed(polls.requests)
-    #expect(node.isReadable(within: NodeProcess.timeLimit))
-    usleep(1_200_000)
-    var replies = try node.exchange(poll.requestLine().utf8)
-    #expect(replies.popLast() == poll.replyLine())
-    #expect((1..<20).contains(replies.count))
-    expectSame(replies, Array(polls.replies.prefix(replies.count)))
-    let errors = try node.end().matches(of: /replies that were not read in time: (\d+)/)
-    #expect(errors.compactMap { Int($0.1) }.reduce(0, +) == 20 - replies.count)
+    try repeatingAfterStalls {
+      let node = try NodeProcess(["--reply-deadline", "1"])
+      // A node that the machine delays for a second is right to drop any reply.
+      func request(_ lines: String) throws {
+        var stalls = StallDetector(seconds: 1)
+        try node.write(lines)
+        _ = node.isReadable(within: 1)
+        try stalls.check()
+      }
+      let send = Turn.send(letters(30_000), at: 0)
+      for (line, reply) in [(initLine() + "\n", initReply), (send.requestLine(), send.replyLine())]
+      {
+        try request(line)
+        #expect(try node.readLine() == reply)
+      }
+      // This is one short write, which a pipe delivers atomically. The node would not read later
+      // polls until its reader had consumed the current reply.
+      let polls = Array(repeating: Turn.poll(records: "[0,\(letters(30_000))]"), count: 20)
+      try request(polls.requests)
+      usleep(1_200_000)
+      var stalls = StallDetector(seconds: 1)
+      var replies = try node.exchange(poll.requestLine().utf8)
+      try stalls.check()
+      #expect(replies.popLast() == poll.replyLine())
+      #expect((1..<20).contains(replies.count))
+      expectSame(replies, Array(polls.replies.prefix(replies.count)))
+      let errors = try node.end().matches(of: /replies that were not read in time: (\d+)/)
+      #expect(errors.compactMap { Int($0.1) }.reduce(0, +) == 20 - replies.count)
+    }
   }
 
   // MARK: Ends of input and output

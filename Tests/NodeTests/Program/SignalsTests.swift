@@ -23,20 +23,22 @@ import Testing
 
   @Test(arguments: [SIGTERM, SIGINT])
   func busyNodeAnswersWhatItHasReadInCompleteLines(_ signal: Int32) throws {
-    let node = try NodeProcess(["--quiet"]).initialized()
-    let block = [Turn].sends(at: 0..<500).requests
-    try node.write(block)
-    _ = try node.readLine()
-    // The input is never closed, and continues after the signal.
-    for round in 0..<20 {
-      if round == 10 { node.send(signal) }
-      _ = try? node.write(Array(block.utf8), until: .now + 0.001)
-    }
-    let rest = try node.readLines()
-    try node.expectExit(0)
-    for (index, reply) in rest.enumerated() {
-      let start = #"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":\#(1 + index),"#
-      try #require(reply.hasPrefix(start) && reply.hasSuffix("}}"), "\(reply)")
+    try repeatingAfterStalls {
+      let node = try NodeProcess(["--quiet"]).initialized()
+      let block = [Turn].sends(at: 0..<500).requests
+      try node.write(block)
+      _ = try node.readLine()
+      // The input is never closed, and continues after the signal.
+      for round in 0..<20 {
+        if round == 10 { node.send(signal) }
+        _ = try? node.write(Array(block.utf8), until: .now + 0.001)
+      }
+      let rest = try node.readToEndWithoutStall().lines
+      try node.expectExit(0)
+      for (index, reply) in rest.enumerated() {
+        let start = #"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":\#(1 + index),"#
+        try #require(reply.hasPrefix(start) && reply.hasSuffix("}}"), "\(reply)")
+      }
     }
   }
 
@@ -55,13 +57,16 @@ import Testing
   func nodeWithASlowReaderAnswersAllThatItHasRead(
     _ output: NodeProcess.End, isAsOnMacOS: Bool
   ) throws {
-    let node = try NodeProcess(["--quiet"], output: output, isAsOnMacOS: isAsOnMacOS).initialized()
-    try node.expect([.send(letters(200_000), at: 0)])
-    let turns = Array(repeating: Turn.poll(records: "[0,\(letters(200_000))]"), count: 50)
-    try node.feed(turns.requests)
-    node.send(SIGTERM)
-    expectSame(try node.readToEnd(pauseMicroseconds: 10_000).lines, turns.replies)
-    try node.expectExit(0)
+    try repeatingAfterStalls {
+      let node = try NodeProcess(["--quiet"], output: output, isAsOnMacOS: isAsOnMacOS)
+        .initialized()
+      try node.expect([.send(letters(200_000), at: 0)])
+      let turns = Array(repeating: Turn.poll(records: "[0,\(letters(200_000))]"), count: 50)
+      try node.feed(turns.requests)
+      node.send(SIGTERM)
+      expectSame(try node.readToEndWithoutStall(pauseMicroseconds: 10_000).lines, turns.replies)
+      try node.expectExit(0)
+    }
   }
 
   /// A reader that consumes a few bytes at a time receives all replies, whichever worker writes
@@ -78,42 +83,26 @@ import Testing
   func slowReaderGetsEverything(
     _ output: NodeProcess.End, _ arguments: [String], _ byteCount: Int, _ isBusy: Bool
   ) throws {
-    #expect(try (0..<50).contains { _ in try readSlowly(output, arguments, byteCount, isBusy) })
-  }
-
-  /// Checks one node with a slow reader, and returns false if the machine has stalled that reader.
-  ///
-  /// In that case the node is right to give up, so the attempt is inconclusive.
-  private func readSlowly(
-    _ output: NodeProcess.End, _ arguments: [String], _ byteCount: Int, _ isBusy: Bool
-  ) throws -> Bool {
-    let node = try NodeProcess(["--quiet"] + arguments, output: output).initialized()
-    let record = letters(isBusy ? 300 : 10_000)
-    try node.expect([.send(record, at: 0)])
-    let polls = Array(repeating: Turn.poll(records: "[0,\(record)]"), count: isBusy ? 1_000 : 60)
-    // Either enough polls to involve both workers, or few enough that the node has read them all.
-    if isBusy {
-      _ = try node.write(Array(polls.requests.utf8), until: .now + 0.3)
-    } else {
-      try node.feed(polls.requests)
+    try repeatingAfterStalls {
+      let node = try NodeProcess(["--quiet"] + arguments, output: output).initialized()
+      let record = letters(isBusy ? 300 : 10_000)
+      try node.expect([.send(record, at: 0)])
+      let polls = Array(repeating: Turn.poll(records: "[0,\(record)]"), count: isBusy ? 1_000 : 60)
+      // Either enough polls to involve both workers, or few enough that the node has read them all.
+      if isBusy {
+        _ = try node.write(Array(polls.requests.utf8), until: .now + 0.3)
+      } else {
+        try node.feed(polls.requests)
+      }
+      #expect(node.isReadable(within: NodeProcess.timeLimit))
+      usleep(50_000)
+      node.send(SIGTERM)
+      node.readSlowly(byteCount: byteCount, pauseMicroseconds: 100_000, until: .now + 1.3)
+      let replies = try node.readToEndWithoutStall().lines
+      try node.expectExit(0)
+      expectSame(
+        replies, isBusy ? Array(polls.replies.prefix(max(replies.count, 1))) : polls.replies)
     }
-    #expect(node.isReadable(within: NodeProcess.timeLimit))
-    usleep(50_000)
-    var times = [Date.now]
-    node.send(SIGTERM)
-    node.readSlowly(byteCount: byteCount, pauseMicroseconds: 100_000, until: .now + 1.3) {
-      times.append(.now)
-    }
-    node.readSlowly(byteCount: 1 << 16, pauseMicroseconds: 0, until: .now + NodeProcess.timeLimit) {
-      times.append(.now)
-    }
-    guard zip(times, times.dropFirst()).allSatisfy({ $1.timeIntervalSince($0) < 0.5 }) else {
-      return false
-    }
-    let replies = try node.readLines()
-    try node.expectExit(0)
-    expectSame(replies, isBusy ? Array(polls.replies.prefix(max(replies.count, 1))) : polls.replies)
-    return true
   }
 
   /// The node also gives up on a reader that stalls after making some progress.
@@ -140,13 +129,19 @@ import Testing
 
   /// A journal that is opened after the signal must not be read as requests.
   @Test func noFileReusesTheDescriptorOfStandardInput() throws {
-    let node = try stalled(NodeProcess())
-    node.send(SIGTERM)
-    let input = "/proc/\(node.id)/fd/0"
-    #expect(
-      try eventually {
-        try FileManager.default.destinationOfSymbolicLink(atPath: input) == "/dev/null"
-      })
+    try repeatingAfterStalls {
+      let node = try stalled(NodeProcess())
+      // The node exits 0.7 s after the signal, and its descriptors disappear with it.
+      var stalls = StallDetector(seconds: 0.5)
+      node.send(SIGTERM)
+      let input = "/proc/\(node.id)/fd/0"
+      let isReplaced = try eventually {
+        let target = Result { try FileManager.default.destinationOfSymbolicLink(atPath: input) }
+        try stalls.check()
+        return try target.get() == "/dev/null"
+      }
+      #expect(isReplaced)
+    }
   }
 
   /// A signal also ends a node whose input has already ended and whose reader has stalled.

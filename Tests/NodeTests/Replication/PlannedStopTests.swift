@@ -147,29 +147,34 @@ import Testing
 
   /// The signals arrive while the node writes the first 4 MB: one is read, and one is in the pipe.
   @Test(.waiting) func aSecondSignalEndsTheSendingAfterTheCurrentMessage() throws {
-    let node = try nodeThatWritesABacklog()
-    signalTwice(node)
-    try expectCompleteLines(of: node, fewerBytesThan: 2_500_000)
+    try repeatingAfterStalls {
+      let node = try nodeThatWritesABacklog()
+      signalTwice(node)
+      try expectCompleteLines(of: node, fewerBytesThan: 2_500_000)
+    }
   }
 
   /// Each of two peers lacks a record of 2 MB, and the node is writing the first of these messages.
   @Test(.waiting) func afterASecondSignalTheNodeBeginsNoMessageForAnyPeer() throws {
-    let node = try NodeProcess(["--quiet"])
-    let payloads = Array(repeating: letters(2_000_000), count: 4)
-    let incarnation = try greeting(of: node, accepting: payloads, peers: ["n1", "n2"])
-    for peer in ["n1", "n2"] { try answer(incarnation, of: node, from: peer) }
-    var readCount = 0
-    // The probes before the record are too short to fill this many reads.
-    let hasBegun = eventually {
-      node.readSlowly(byteCount: 1_000, pauseMicroseconds: 1_000, until: .now + 0.1) {
-        readCount += 1
+    try repeatingAfterStalls {
+      let node = try NodeProcess(["--quiet"])
+      let payloads = Array(repeating: letters(2_000_000), count: 4)
+      let incarnation = try greeting(of: node, accepting: payloads, peers: ["n1", "n2"])
+      for peer in ["n1", "n2"] { try answer(incarnation, of: node, from: peer) }
+      var readCount = 0
+      // The probes before the record are too short to fill this many reads.
+      let hasBegun = eventually {
+        node.readSlowly(byteCount: 1_000, pauseMicroseconds: 1_000, until: .now + 0.1) {
+          readCount += 1
+        }
+        return readCount >= 100
       }
-      return readCount >= 100
+      try #require(hasBegun)
+      signalTwice(node)
+      let lines = try node.readToEndWithoutStall().lines
+      #expect(lines.count { $0.utf8.count > 2_000_000 } == 1)
+      try node.expectExit(0)
     }
-    try #require(hasBegun)
-    signalTwice(node)
-    #expect(try node.readLines().count { $0.utf8.count > 2_000_000 } == 1)
-    try node.expectExit(0)
   }
 
   /// timeout(1) signals its child, and then its process group.
@@ -211,7 +216,7 @@ import Testing
   }
 
   private func expectCompleteLines(of node: NodeProcess, fewerBytesThan limit: Int) throws {
-    let output = try node.readToEnd()
+    let output = try node.readToEndWithoutStall()
     #expect(output.count < limit)
     #expect(output.suffix(3) == Array("}}\n".utf8)[...])
     #expect(try node.expectExit(0) == "maelstrom-kafka: \(Self.report("n1"))\n")

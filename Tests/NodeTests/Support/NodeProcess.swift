@@ -47,6 +47,8 @@ final class NodeProcess {
   private var errors: Int32 = -1
   private var hasExited = false
   private var unread: [UInt8] = []
+  /// Times the reads of the output from the first signal on.
+  private var readerStalls: StallDetector?
 
   /// Starts the node.
   ///
@@ -187,6 +189,7 @@ final class NodeProcess {
     let end = Date.now + Self.timeLimit
     defer { unread = [] }
     while let block = readBlock(output, until: end) {
+      readerStalls?.step()
       guard !block.isEmpty else { return unread }
       unread += block
       usleep(pauseMicroseconds)
@@ -203,6 +206,7 @@ final class NodeProcess {
     var block = [UInt8](repeating: 0, count: byteCount)
     while Date.now < end, wait(for: output, POLLIN, until: end) {
       let count = max(Foundation.read(output, &block, byteCount), 0)
+      readerStalls?.step()
       guard count > 0 else { return }
       unread += block[..<count]
       didRead()
@@ -211,6 +215,15 @@ final class NodeProcess {
   }
 
   func readLines() throws -> [String] { try readToEnd().lines }
+
+  /// Reads all output after a signal, and throws `Stall` if the machine has delayed a read since that signal.
+  ///
+  /// A node is right to abandon a reader that makes no progress for 0.7 s.
+  func readToEndWithoutStall(pauseMicroseconds: UInt32 = 0) throws -> [UInt8] {
+    let output = try readToEnd(pauseMicroseconds: pauseMicroseconds)
+    try readerStalls?.check()
+    return output
+  }
 
   /// Writes all bytes while reading the output, closes the input, and returns all output lines.
   @discardableResult
@@ -296,6 +309,7 @@ final class NodeProcess {
   // MARK: Lifecycle
 
   func send(_ signal: Int32) {
+    if readerStalls == nil { readerStalls = StallDetector(seconds: 0.5) }
     kill(id, signal)
   }
 

@@ -39,6 +39,20 @@ import Testing
     #expect(!result.output.contains("by n1"))
   }
 
+  /// The node suspends the bench, which therefore reads `init_ok` and a much later message together.
+  @Test(arguments: [("ok; sleep 0.4; hello", false), ("hello; sleep 0.4; ok", true)])
+  func aDelayedBenchReportsOnlyAMessageThatWasEarly(steps: String, isEarly: Bool) throws {
+    let script = #"""
+      \#(Self.start.dropLast("ok".count))
+      hello() { echo '{"src":"n0","dest":"n1","body":{"type":"hello"}}'; }
+      if [ $n = 0 ]; then kill -STOP $PPID; \#(steps); kill -CONT $PPID; else ok; fi
+      sleep 100
+      """#
+    let result = try stress("-w echo --node-count 2 --time-limit 0.001 --rate 0", script: script)
+    #expect(
+      !result.output.isEmpty && result.output.contains("early-message") == isEarly, "\(result)")
+  }
+
   @Test func aNodeInARetryLoopIsReportedAndTheRunEnds() throws {
     let request = #"{"src":"n0","dest":"lin-kv","body":{"type":"read","key":1,"msg_id":1}}"#
     let result = try stress(
@@ -75,7 +89,7 @@ import Testing
     _ = try stress(
       "-w echo --time-limit 60", script: script,
       signals: [(signal, .written(folder.path + "/ready", byteCount: 1))]
-        + (signal == SIGKILL ? [] : [(signal, .seconds(0.5))]))
+        + (signal == SIGKILL ? [] : [(signal, .loadInterrupted)]))
     let ids = try String(contentsOfFile: folder.path + "/ids", encoding: .utf8).split(
       separator: "\n")
     #expect(ids.count == 3)

@@ -171,7 +171,7 @@ import Testing
   @Test func aSecondSignalSkipsTheFinalPhase() throws {
     let result = try StressProcess.run(
       words(driving: "hide-newest"),
-      signals: [(SIGINT, .written(path, byteCount: 50_000)), (SIGINT, .seconds(1.5))])
+      signals: [(SIGINT, .written(path, byteCount: 50_000)), (SIGINT, .loadInterrupted)])
     #expect(result.status == 2)
     #expect(result.output.contains("\nunknown\n"))
     #expect(result.output.contains("ended before everything had been read"))
@@ -199,13 +199,13 @@ import Testing
 
   /// After a crash of the load, the history is checked and the node is killed.
   ///
-  /// The bench inherits a blocked SIGALRM from this thread. The run is quiet because, unlike a
-  /// trap, these signals could stop the load while its first progress line holds a lock.
+  /// The bench inherits a blocked SIGALRM from this thread. Unlike a trap, these signals could stop the
+  /// load's thread while it holds a lock, so they are sent while it sleeps through the recovery time.
   @Test(arguments: [SIGSEGV, SIGILL, SIGABRT, SIGTRAP, SIGBUS, SIGFPE, SIGALRM])
   func aCrashPreservesTheHistory(number: Int32) throws {
     let result = try StressProcess.run(
-      ["--rate", "2000", "--quiet"] + words(driving: "correct"),
-      signals: [(number, .written(path, byteCount: 100_000))])
+      ["--count", "1200", "--recovery", "600", "--quiet"] + words(driving: "correct"),
+      signals: [(number, .idle(after: path, byteCount: 100_000))])
     #expect(result.status == 2)
     #expect(result.output.contains("The bench itself failed: it received signal \(number)"))
     #expect(result.output.contains("no difference"))

@@ -44,17 +44,49 @@ enum StressProcess {
   enum Moment {
     /// Once a file has reached this size.
     case written(String, byteCount: Int)
-    /// This long after the previous signal.
-    case seconds(Double)
+    /// Once a file has reached this size, and the bench has then slept ten times without the file growing.
+    case idle(after: String, byteCount: Int)
+    /// Once the bench has reported that a signal has ended the load.
+    case loadInterrupted
 
-    fileprivate func wait(for process: Process) {
+    /// Waits for this moment, and returns what it has read from the bench's standard error meanwhile.
+    fileprivate func wait(for process: Process, errors: FileHandle) -> Data {
+      var text = Data()
       switch self {
-      case .seconds(let seconds): usleep(UInt32(seconds * 1e6))
       case .written(let path, let byteCount):
-        var status = stat()
-        while process.isRunning, stat(path, &status) != 0 || status.st_size < byteCount {
-          usleep(10_000)
+        while process.isRunning, Self.size(of: path) < byteCount { usleep(10_000) }
+      case .idle(let path, let byteCount):
+        var last = (size: 0, sleepCount: 0)
+        let deadline = Date.now + 60
+        while process.isRunning, last.size < byteCount || Date.now < deadline {
+          usleep(100_000)
+          let now = (size: Self.size(of: path), sleepCount: Self.sleepCount(of: process))
+          if now.size != last.size { last = now }
+          if now.size >= byteCount, now.sleepCount >= last.sleepCount + 10 { break }
         }
+      case .loadInterrupted:
+        while !text.contains("interrupted: finishing the run".utf8) {
+          let block = errors.availableData
+          if block.isEmpty { break }
+          text += block
+        }
+      }
+      return text
+    }
+
+    private static func size(of path: String) -> Int {
+      var status = stat()
+      return stat(path, &status) == 0 ? Int(status.st_size) : 0
+    }
+
+    /// How often the threads of a process have gone to sleep (proc(5)).
+    private static func sleepCount(of process: Process) -> Int {
+      let folder = "/proc/\(process.processIdentifier)/task"
+      let threads = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+      return threads.reduce(0) { sum, thread in
+        let status = try? String(contentsOfFile: "\(folder)/\(thread)/status", encoding: .utf8)
+        let line = status?.split(separator: "\n").last { $0.hasPrefix("voluntary_ctxt_switches") }
+        return sum + (line.flatMap { Int($0.filter(\.isNumber)) } ?? 0)
       }
     }
   }
@@ -97,12 +129,13 @@ enum StressProcess {
     process.standardOutput = output
     process.standardError = errors
     try start(process, listeningTo: signals.map(\.number))
+    var errorText = Data()
     for signal in signals {
-      signal.moment.wait(for: process)
+      errorText += signal.moment.wait(for: process, errors: errors.fileHandleForReading)
       kill(process.processIdentifier, signal.number)
     }
     let text = try output.fileHandleForReading.readToEnd() ?? Data()
-    let errorText = try errors.fileHandleForReading.readToEnd() ?? Data()
+    errorText += try errors.fileHandleForReading.readToEnd() ?? Data()
     process.waitUntilExit()
     return Result(
       status: process.terminationStatus, output: String(decoding: text, as: UTF8.self),
