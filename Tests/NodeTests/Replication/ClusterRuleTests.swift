@@ -45,6 +45,11 @@ import Testing
       .drop { !$0.hasSuffix("causes exceptions:") }.dropFirst()
       .filter { !$0.hasPrefix("Further exceptions") }
     let rare = try sentences(under: "Exceptions to the guarantees", in: "formats").dropFirst()
-    expect(common + rare, haveExactly: ClusterExemption.allCases.flatMap(\.sentences))
+    // This case needs no exemption, because no plan combines overlapping losses with a shared link.
+    let notSimulated = [
+      "A node loses data while it returns records", "The peer's recovery can then end",
+      "If the network delivers them after that",
+    ]
+    expect(common + rare, haveExactly: ClusterExemption.allCases.flatMap(\.sentences) + notSimulated)
   }
 }

@@ -108,7 +108,7 @@ struct ClusterPlan {
     link = LimitedLink(
       bytesPerSecond: speed, queueByteCountMax: random.pick([speed / 10, speed, .max]))
     // A shared link can delay a message beyond a whole recovery. If a node may lose data while another
-    // recovers, that breaks the assumption under "Recovery" in docs/formats.md.
+    // recovers, that is one of the "Exceptions to the guarantees" in docs/formats.md.
     let hasOverlappingLosses = outages.contains {
       [.wipeOutOfTurn, .powerFailure, .powerFailureOfAllNodes].contains($0)
     }

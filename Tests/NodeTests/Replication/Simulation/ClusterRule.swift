@@ -75,7 +75,7 @@ enum ClusterRule: String, CaseIterable {
         "To replace a disk", "Wait until all nodes show", "Move the clients away", "Stop the node",
       ]
     case .recoveryEnds:
-      ["A node that has lost data fetches it", "It needs no operator, even if all nodes"]
+      ["A node that has lost data fetches it", "It needs no operator, even if all nodes", "Overlapping losses can cause one"]
     case .lossIsNoticed:
       ["After a power failure it knows at once"]
     case .nodesContactTheirPeers: ["The node contacts its peers"]
@@ -113,7 +113,8 @@ enum ClusterRule: String, CaseIterable {
 
 /// A case in which the checker does not apply a rule.
 ///
-/// `ClusterRuleTests` verifies that these are exactly the exceptions that the manual states.
+/// `ClusterRuleTests` verifies that these are exactly the exceptions that the manual states, apart from one
+/// whose conditions `ClusterPlan` does not draw.
 enum ClusterExemption: CaseIterable {
   case dataOfNoOtherNode
   case lowerCommitAfterALoss
