@@ -17,7 +17,7 @@ A FAULT is something that people get wrong:
   lower-later        shows a record only when two later ones are there, at times
   no-replication     keeps logs of its own
   store-twice        stores a value twice, at times
-  lost-in-partition  acknowledges sends while the other nodes are not heard, and forgets them
+  lost-in-partition  acknowledges sends while the other nodes do not answer, and forgets every second one
   commit-error       answers commits with an error, at times
 """
 
@@ -118,7 +118,8 @@ class Node:
             log = self.own_logs.setdefault(key, [])
             log.append([len(log), value])
             return {"offset": len(log) - 1}
-        is_lost = FAULT == "lost-in-partition" and self.is_cut_off()
+        # The other sends reveal the loss, even if the load ends before the partition does.
+        is_lost = FAULT == "lost-in-partition" and self.is_cut_off() and self.send_count % 2 == 0
         given = []
 
         def append(log):
@@ -194,6 +195,8 @@ class Node:
 
 
 def main():
+    # Under PYTHONUNBUFFERED, the default stream drops the rest of a write that a suspension interrupts.
+    sys.stdout = open(1, "w", closefd=False)
     node = Node()
     for line in sys.stdin:
         node.take(json.loads(line))

@@ -6,6 +6,8 @@ import sys
 
 
 def main():
+    # Under PYTHONUNBUFFERED, the default stream drops the rest of a write that a suspension interrupts.
+    sys.stdout = open(1, "w", closefd=False)
     node_id = None
     logs = {}
     committed = {}

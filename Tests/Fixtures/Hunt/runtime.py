@@ -31,7 +31,9 @@ class Node:
 
     def write_message(self, destination, body):
         line = json.dumps({"src": self.name, "dest": destination, "body": body}) + "\n"
-        os.write(1, line.encode())
+        unwritten = line.encode()
+        while unwritten:
+            unwritten = unwritten[os.write(1, unwritten):]
 
     def sleep(self, seconds):
         heapq.heappush(self.timers, (time.monotonic() + seconds, self.next_id()))

@@ -50,6 +50,7 @@ import Testing
       "A node loses data while it returns records", "The peer's recovery can then end",
       "If the network delivers them after that",
     ]
-    expect(common + rare, haveExactly: ClusterExemption.allCases.flatMap(\.sentences) + notSimulated)
+    expect(
+      common + rare, haveExactly: ClusterExemption.allCases.flatMap(\.sentences) + notSimulated)
   }
 }

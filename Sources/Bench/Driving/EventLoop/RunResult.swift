@@ -7,7 +7,7 @@ package struct RunResult: Sendable {
   package let workload: WorkloadDescription
   package let program: String
   package let seed: UInt64
-  package let figures: LoadFigures
+  package var figures: LoadFigures
   package let timeline: [Timeline.Interval]
   package let violations: ProtocolViolations
   package var failures = FailedRequests()

@@ -177,7 +177,10 @@ import Testing
 
   @Test func anEndlessLineEndsTheRun() throws {
     let answer = #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
-    let outcome = try run(script: "echo '\(answer)'; tr '\\0' x </dev/zero")
+    // Without requests, none can time out on a slow machine and have the line reported as unterminated.
+    let outcome = try KafkaRun("/bin/sh", ["-c", "echo '\(answer)'; tr '\\0' x </dev/zero"]) {
+      $0.ratePerSecond = 0
+    }
     outcome.expect(.invalid, violations: [.endlessLine: 1])
     #expect(outcome.violations.examples.first?.line.hasPrefix("xxxx") == true)
   }

@@ -22,9 +22,13 @@ import Testing
     return try StressProcess.shell("PATH=${0%/*}:'\(python)':$PATH; \(command)", in: folder.path)
   }
 
+  /// Creates a file through another process.
+  ///
+  /// A file that is open for writing cannot be executed, and a child that another test is starting may hold a
+  /// descriptor of this process for a while.
   private func write(_ bytes: some Sequence<UInt8>, to name: String, mode: mode_t = 0o755) throws {
-    try Data(bytes).write(to: URL(fileURLWithPath: "\(folder.path)/\(name)"))
-    chmod("\(folder.path)/\(name)", mode)
+    try Data(bytes).write(to: URL(fileURLWithPath: "\(folder.path)/contents"))
+    try #require(shell("install -m \(String(mode, radix: 8)) contents '\(name)'").status == 0)
   }
 
   /// Runs each command that an error suggests on an indented line.
@@ -123,6 +127,7 @@ import Testing
 
   @Test func aScriptInUTF16IsNamed() throws {
     try write([0xFF, 0xFE] + script.utf8.flatMap { [$0, 0] }, to: "node")
-    #expect(try shell("stress 1 --bin ./node").output.contains("byte-order mark of UTF-16"))
+    let run = try shell("stress 1 --bin ./node")
+    #expect(run.output.contains("byte-order mark of UTF-16"), "\(run)")
   }
 }

@@ -67,7 +67,8 @@ import Testing
     for seed in 7..<27 as Range<UInt64> {
       options.seed = seed
       let trial = try Trial(options, program: program)
-      guard let small = Shrinker.run(trial.judgement, trial.record) else { continue }
+      let judgement = fault.isSilent ? trial.judgement : judgementWithASlowReply(trial)
+      guard let small = Shrinker.run(judgement, trial.record) else { continue }
       let run = small.trial.options
       let isShort = (1...fault.minimum + 2).contains(run.replay?.operations.count ?? 0)
       // Ten clusters at once may be too slow for a partition to take effect in time.
@@ -78,6 +79,15 @@ import Testing
       try #require(dependsOnTime, "\(small.text(columnCount: 79))")
     }
     throw BenchFailure("no seed leads to a short run that always fails")
+  }
+
+  /// Adds a reply that took a second, so that a node which the machine delays does not time out in a replay.
+  ///
+  /// The shrinker derives its reply timeout from the slowest reply of the original run.
+  private func judgementWithASlowReply(_ trial: Trial) -> RunJudgement {
+    var result = trial.result
+    result.figures.record(0, outcome: .ok, nanoseconds: 1_000_000_000, at: 0)
+    return RunJudgement(of: result, trial.record)
   }
 
   private static let quickCases = [

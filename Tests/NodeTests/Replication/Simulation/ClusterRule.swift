@@ -75,7 +75,10 @@ enum ClusterRule: String, CaseIterable {
         "To replace a disk", "Wait until all nodes show", "Move the clients away", "Stop the node",
       ]
     case .recoveryEnds:
-      ["A node that has lost data fetches it", "It needs no operator, even if all nodes", "Overlapping losses can cause one"]
+      [
+        "A node that has lost data fetches it", "It needs no operator, even if all nodes",
+        "Overlapping losses can cause one",
+      ]
     case .lossIsNoticed:
       ["After a power failure it knows at once"]
     case .nodesContactTheirPeers: ["The node contacts its peers"]
