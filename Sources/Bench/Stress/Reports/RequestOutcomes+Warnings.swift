@@ -61,7 +61,9 @@ extension RequestOutcomes {
       && (tally.servedCount <= Self.earlyServedCountMax || !tally.unservedPeriods.isEmpty)
   }
 
-  /// `312 of 370 txn requests on n0, n1 failed, including the last 15: 312 got error 13.`
+  /// Counts the failures of a type of request on some nodes.
+  ///
+  /// For example: `312 of 370 txn requests on n0, n1 failed, including the last 15: 312 got error 13.`
   private func failureSentence(about type: Int, on nodes: [Int]) -> String {
     let tally: Tally = sum(of: type, on: nodes)
     let lastCount: String = Quantity.grouped(tally.lastFailureCount)
