@@ -105,6 +105,20 @@ import Testing
     #expect(pair.network.run(atMost: .seconds(300)) { pair.missingCount == 0 })
   }
 
+  /// Both nodes probe, and of two messages that a node sends together, the queue drops the second.
+  @Test(arguments: [1_000, 2_000, 3_000], [20, 100, 500])
+  func probesDoNotDisplaceAcknowledgements(bytesPerSecond: Int, latencyMilliseconds: Int) throws {
+    let pair = try Pair(
+      bytesPerSecond: bytesPerSecond, senders: [0, 1], latency: .milliseconds(latencyMilliseconds))
+    pair.network.run(for: .seconds(10))
+    pair.network.limitLinks(to: LimitedLink(bytesPerSecond: bytesPerSecond, queueByteCountMax: 100))
+    pair.network.partition(["n0"], ["n1"])
+    pair.send()
+    pair.network.run(for: .seconds(6))
+    pair.network.heal()
+    #expect(pair.network.run(atMost: .seconds(60)) { pair.missingCount == 0 })
+  }
+
   /// The round trip is longer than the time between two probes.
   @Test func aLongRoundTripIsLearntUnderALightLoad() throws {
     let pair = try Pair(bytesPerSecond: 100_000, senders: [0], latency: .seconds(1))
