@@ -209,6 +209,16 @@ extension RawSpan {
     unsafe unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: SIMD16<UInt8>.self)
   }
 
+  /// Sixteen bytes from `position` on, which x86-64 can use as an operand without a separate load.
+  ///
+  /// SAFETY: the caller has shown that 0 ≤ position, that position + 16 ≤ byteCount, and that the address of
+  /// the first byte is a multiple of 16.
+  @inline(__always)
+  @unsafe
+  func vector(uncheckedAligned position: Int) -> SIMD16<UInt8> {
+    unsafe unsafeLoad(fromUncheckedByteOffset: position, as: SIMD16<UInt8>.self)
+  }
+
   /// A bit for each of the sixteen bytes from `position` on that is not a digit, the first byte's the lowest.
   ///
   /// SAFETY: the caller has shown that 0 ≤ position and position + 16 ≤ byteCount.

@@ -37,6 +37,10 @@ extension SIMD16<UInt8> {
     Self(Builtin.int_usub_sat_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
+  /// Returns the lower byte of each pair of lanes.
+  @inline(__always)
+  func minimum(_ other: Self) -> Self { Self(Builtin.int_umin_Vec16xInt8(lanes, other.lanes)) }
+
   /// Returns a mask with all bits set in the lanes that equal `byte`, and none in the others.
   @inlinable
   @inline(__always)

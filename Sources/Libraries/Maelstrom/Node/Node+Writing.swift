@@ -101,7 +101,8 @@ extension JSONEmitter {
       literal(",\"body\":")
       try beginBody(body)
       addNumber(&self)
-      literal("}}\n")
+      literal("}}")
+      endLine(startedAt: start)
     } catch {
       truncate(to: start)
       throw error

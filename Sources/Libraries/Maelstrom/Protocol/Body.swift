@@ -8,8 +8,8 @@ import MKPlatform
 ///     Body("read_ok", of: ReadResult(value: 3))
 ///
 /// A member can be any encodable value: a number, string, array or dictionary, one of the program's `Codable`
-/// types, or `RawJSON`, which is written verbatim. The node adds `msg_id` and `in_reply_to` itself, so they
-/// must not be among the members.
+/// types, or `RawJSON`, which is written verbatim except for its line breaks, because a message is one line. The
+/// node adds `msg_id` and `in_reply_to` itself, so they must not be among the members.
 public struct Body: Sendable {
   /// The members other than `type`.
   enum Members: Sendable {
@@ -84,8 +84,8 @@ extension JSONEmitter {
           EncodingError.Context(
             codingPath: [], debugDescription: "a message body must be an object"))
       }
-      // `{}` has no members, so no comma belongs before them.
-      guard object.count > 2 else { return truncate(to: start) }
+      // An object without a name, such as `{ }`, has no members, so no comma belongs before them.
+      guard object.contains(UInt8(ascii: "\"")) else { return truncate(to: start) }
       literal(object.bytes.extracting(1..<object.count - 1))
     }
   }

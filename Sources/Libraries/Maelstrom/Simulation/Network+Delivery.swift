@@ -112,12 +112,14 @@ struct Envelope {
 extension JSONEmitter {
   /// Emits a message line around a body that is already encoded.
   mutating func message(from source: String, to destination: String, body: [UInt8]) {
+    let start: Int = count
     literal("{\"src\":")
     quoted(source)
     literal(",\"dest\":")
     quoted(destination)
     literal(",\"body\":")
     literal(body.bytes)
-    literal("}\n")
+    literal("}")
+    endLine(startedAt: start)
   }
 }
