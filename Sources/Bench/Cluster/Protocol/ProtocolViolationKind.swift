@@ -117,7 +117,8 @@ extension ProtocolViolationKind {
     "late-reply", .isIgnored, "A reply arrived after its request had timed out.", isAdvisory: true)
   package static let flood: ProtocolViolationKind = ProtocolViolationKind(
     "flood", .isIgnored,
-    "The node floods the network and answers few requests; look for a retry loop without a delay.",
+    "The node sent many messages, and few answers to clients. The usual causes are a retry loop "
+      + "without a delay, or a handler that is blocked or waits for an unreachable peer.",
     verdictOfMaelstrom: "Maelstrom stores every message, and may run out of memory.",
     isAdvisory: true)
   package static let notPaused: ProtocolViolationKind = ProtocolViolationKind(

@@ -50,7 +50,7 @@ package enum StartupError {
         "; it wrote \(unterminatedLine.count) bytes on stdout but no newline, which must end each "
         + "message:\n\(PrintableText.of(unterminatedLine, byteCountMax: 2000))"
     }
-    if let flood { text += "; there was a flood of messages: \(flood.detail)" }
+    if let flood { text += "; there were many messages, and few answers: \(flood.detail)" }
     if !stderrTail.isEmpty { text += "; its stderr:\n" + stderrTail.joined(separator: "\n") }
     return text
   }

@@ -11,7 +11,7 @@ extension RunJudgement {
     var warnings: [String] = []
     if let flood: ProtocolViolation = result.violations.examples.first(where: { $0.kind == .flood })
     {
-      warnings.append("There was a flood of messages: \(flood.detail).")
+      warnings.append("There were many messages, and few answers to clients: \(flood.detail).")
     }
     if let overload { warnings.append(overload) }
     if let violation: ProtocolViolation = result.violations.examples.first(where: {

@@ -59,7 +59,7 @@ import Testing
       "-w echo --count 1 --concurrency 1",
       script:
         "\(Self.start)\nread line; yes '\(request)'")
-    #expect(result.status == 1 && result.output.contains("There was a flood of messages: n0 sent"))
+    #expect(result.status == 1 && result.output.contains("few answers to clients: n0 sent"))
     #expect(result.output.contains("the latest to lin-kv, and answered 0 requests"))
   }
 

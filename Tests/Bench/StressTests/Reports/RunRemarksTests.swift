@@ -93,7 +93,8 @@ import Testing
         if isFlooded { $0.faults.add(.flood, of: "n0", time: 0) }
       }
       let text = TerminalSummary(judgement: judgement).text
-      let flood = isFlooded ? "  warning: There was a flood of messages: .\n" : ""
+      let flood =
+        isFlooded ? "  warning: There were many messages, and few answers to clients: .\n" : ""
       #expect(
         text.contains("\ninvalid\n\(flood)  warning: The machine could not keep up"), "\(text)")
     }
@@ -118,6 +119,19 @@ import Testing
     #expect(disturbances.affectWholeRun)
   }
 
+  /// A blocked node that only acknowledges its peer's messages has the same counts as one in a retry loop.
+  @Test func aFloodIsExplainedByItsCountsAndBothUsualCauses() {
+    let judgement = run { $0.faults.add(.flood, of: "n0", time: 0) }
+    let text = judgement.problems(columnCount: nil).joined()
+      .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    for part in [
+      "many messages, and few answers to clients", "a retry loop without a delay",
+      "a handler that is blocked or waits for an unreachable peer",
+    ] {
+      #expect(text.contains(part))
+    }
+  }
+
   @Test func everyReportNamesAFloodBeforeTheOverload() throws {
     let judgement = run {
       ($0.figures.runQueueSeconds, $0.figures.timeoutCount) = (1, 4)
@@ -125,8 +139,8 @@ import Testing
     }
     for (text, flood) in [
       (judgement.problems(columnCount: nil).joined(), "flood by n0"),
-      (JSONResult.text(of: judgement), "There was a flood"),
-      (HTMLReport(judgement: judgement).html, "There was a flood"),
+      (JSONResult.text(of: judgement), "There were many messages"),
+      (HTMLReport(judgement: judgement).html, "There were many messages"),
     ] {
       let overload = try #require(text.firstRange(of: "The machine could not keep up"))
       #expect(text[..<overload.lowerBound].contains(flood))
