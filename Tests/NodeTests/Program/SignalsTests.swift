@@ -213,18 +213,21 @@ import Testing
 
   /// Expects that a node exits within a second of a signal.
   ///
-  /// The best of ten attempts counts, since a busy machine can delay any one of them. A node that waits for a
-  /// longer timeout is late every time.
+  /// A late exit is excused only if the machine has delayed the node or the test. A step ends whenever the test
+  /// finds the node idle, so a node that waits for too long a timeout causes no stall.
   private func expectQuickExit(
     _ status: Int32, after signal: Int32 = SIGTERM, _ start: () throws -> NodeProcess
   ) throws {
-    for _ in 0..<10 {
+    try repeatingAfterStalls {
       let node = try start()
-      let deadline = Date.now + 1
+      // The node waits 0.7 s for its reader, which leaves time for several shorter delays.
+      var stalls = StallDetector(seconds: 0.04)
+      let deadline = ContinuousClock.now + .seconds(1)
       node.send(signal)
-      try node.expectExit(status)
-      if Date.now <= deadline { return }
+      try node.expectExit(status) { if node.isIdle { stalls.step() } }
+      let isInTime = ContinuousClock.now <= deadline
+      if !isInTime { try stalls.check() }
+      #expect(isInTime, "the node takes more than a second to exit")
     }
-    Issue.record("the node takes more than a second to exit")
   }
 }

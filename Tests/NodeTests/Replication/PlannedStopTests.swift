@@ -178,16 +178,19 @@ import Testing
   }
 
   /// timeout(1) signals its child, and then its process group.
-  ///
-  /// The best of ten attempts counts, since a busy machine can delay a signal or the reader.
   @Test(.waiting) func aSignalThatIsRepeatedAtOnceCountsAsOne() throws {
-    let isComplete = try (0..<10).contains { _ in
+    try repeatingAfterStalls {
       let node = try nodeThatWritesABacklog(recordCount: 60)
+      // The node must handle both signals within 0.1 s, and it sends for only two seconds.
+      var (signalStalls, sendingStalls) = (StallDetector(seconds: 0.1), StallDetector(seconds: 2))
       node.send(SIGTERM)
       node.send(SIGINT)
-      return try node.readLines().contains { $0.contains("[118,") }
+      try #require(eventually { node.isIdle })
+      try signalStalls.check()
+      let isComplete = try node.readToEndWithoutStall().lines.contains { $0.contains("[118,") }
+      if !isComplete { try sendingStalls.check() }
+      #expect(isComplete)
     }
-    #expect(isComplete)
   }
 
   /// Sends two signals that count as two, and reads just enough meanwhile not to be stalled.

@@ -315,15 +315,17 @@ final class NodeProcess {
 
   /// Waits for the node to exit, and expects its status, or 128 plus the signal that killed it.
   ///
+  /// - Parameter whileWaiting: called repeatedly until the node has exited.
   /// - Returns: what it wrote to stderr.
   @discardableResult
-  func expectExit(_ expected: Int32, at location: SourceLocation = #_sourceLocation) throws
-    -> String
-  {
+  func expectExit(
+    _ expected: Int32, at location: SourceLocation = #_sourceLocation, whileWaiting: () -> Void = {}
+  ) throws -> String {
     let end = Date.now + Self.timeLimit
     var word: Int32 = 0
     while waitpid(id, &word, WNOHANG) == 0 {
       guard Date.now < end else { throw Failure.timedOut("waiting for the end") }
+      whileWaiting()
       usleep(500)
     }
     hasExited = true
@@ -362,6 +364,16 @@ final class NodeProcess {
   func peakMemory() throws -> Int { try statusField("VmHWM") * 1_024 }
 
   func threadCount() throws -> Int { try statusField("Threads") }
+
+  /// Whether every thread of the node waits for an event or has exited, so that the machine delays none.
+  var isIdle: Bool {
+    let threads = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(id)/task")) ?? []
+    return threads.allSatisfy { thread in
+      let path = "/proc/\(id)/task/\(thread)/stat"
+      guard let text = try? String(contentsOfFile: path, encoding: .utf8) else { return true }
+      return text.contains(") S ") || text.contains(") Z ")
+    }
+  }
 
   /// Returns a numeric field of the process's status file (proc(5)).
   private func statusField(_ name: String) throws -> Int {
