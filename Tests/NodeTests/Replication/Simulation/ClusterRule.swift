@@ -108,7 +108,11 @@ enum ClusterRule: String, CaseIterable {
         "With its journal, it sends", "--sync selects when", "The table applies to", "always",
         "never",
       ]
-    case .syncedDataSurvives: ["an interval in seconds", "In a cluster, a node keeps its journal"]
+    case .syncedDataSurvives:
+      [
+        "an interval in seconds", "An interval begins when",
+        "In a cluster, a node keeps its journal",
+      ]
     case .refusalsAreJustified, .messagesFitIntoLines, .invariantsHold: []
     }
   }
