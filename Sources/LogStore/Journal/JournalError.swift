@@ -24,6 +24,9 @@ public enum JournalError: Error, Equatable, Sendable {
   case closed
 
   /// Whether the batch is certainly not in the journal, now and after a restart.
+  ///
+  /// This applies to the errors of `append`, `write` and `makeDurable(through:)`. Other calls concern no
+  /// particular batch.
   public var isDefinite: Bool {
     if case .notDurable = self { false } else { true }
   }

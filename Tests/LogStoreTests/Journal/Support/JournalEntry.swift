@@ -35,7 +35,7 @@ struct JournalCollector: JournalVisitor {
 
   /// Opens a journal on a simulated disk and collects its entries.
   mutating func open(
-    _ files: SimulatedFiles, _ options: Journal.Options = Journal.Options(),
+    _ files: any FileLayer, _ options: Journal.Options = Journal.Options(),
     owner: [UInt8] = [0x6E]
   ) throws(JournalError) -> Journal {
     try Journal.open(in: "data", owner: owner, options: options, by: files, replayingInto: &self)
@@ -61,7 +61,7 @@ extension SimulatedDisk {
 extension Journal {
   /// Opens the journal on a simulated disk, and ignores its entries.
   static func open(
-    _ files: SimulatedFiles, _ options: Options = Options()
+    _ files: any FileLayer, _ options: Options = Options()
   ) throws(JournalError) -> Journal {
     var found = JournalCollector()
     return try found.open(files, options)
