@@ -38,7 +38,8 @@ struct Segment: ~Copyable {
   /// Size limit of a segment with more than one record, so that an end fits two bytes.
   static var largestByteCount: Int { (1 << 16) - 8 }
 
-  /// A larger record gets a segment of its own, so that a full segment wastes at most a quarter.
+  /// A larger record that does not fit gets a segment of its own, so that a full segment wastes at
+  /// most a quarter.
   static var largestSharedByteCount: Int { 1 << 14 }
 
   @inlinable

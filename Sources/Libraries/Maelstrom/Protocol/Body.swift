@@ -9,7 +9,7 @@ import MKPlatform
 ///
 /// A member can be any encodable value: a number, string, array or dictionary, one of the program's `Codable`
 /// types, or `RawJSON`, which is written verbatim except for its line breaks, because a message is one line. The
-/// node adds `msg_id` and `in_reply_to` itself, so they must not be among the members.
+/// node adds `type`, `msg_id` and `in_reply_to` itself, so they must not be among the members.
 public struct Body: Sendable {
   /// The members other than `type`.
   enum Members: Sendable {
