@@ -90,7 +90,7 @@ package.targets += [
     name: "MKChecking", dependencies: ["FastJSON", "MKNodeServices", "MKPlatform"],
     path: "Sources/Bench/Checking"),
   .target(
-    name: "MKMaelstromStore", dependencies: ["FastJSON", "MKLibc", "MKPlatform"],
+    name: "MKMaelstromStore", dependencies: ["FastJSON", "MKLibc", "MKNodeServices", "MKPlatform"],
     path: "Sources/Bench/MaelstromStore"),
 ]
 

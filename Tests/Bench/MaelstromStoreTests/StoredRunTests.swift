@@ -1,5 +1,6 @@
 import MKChecking
 import MKExplaining
+import TestSupport
 import Testing
 
 @testable import MKMaelstromStore
@@ -44,6 +45,35 @@ import Testing
     guard hasJournal else { return }
     #expect(text.hasSuffix("Every commit_offsets request failed: 1 got error 10."), "\(text)")
     #expect(!text.contains("not a violation"))
+  }
+
+  @Test(arguments: [(110, 1_000, "110")] + (Effort.isFull ? [(20_010, 10, "20,010")] : []))
+  func errorsAreCountedEvenIfTheirTextsAreNotRetained(count: Int, byteCount: Int, text: String)
+    throws
+  {
+    let error = "[:crash \"\(String(repeating: "x", count: byteCount))\"]"
+    var writer = try StoreWriter(concurrency: 1)
+    for _ in 0..<count {
+      writer.append(.init(name: "generate", type: "fail", error: error, exchanges: []))
+    }
+    writer.removeJournal()
+    let explanation = StoreExplanation(try writer.read(results: "{:valid? false}"))
+    #expect(explanation.diagnostics.map(\.count) == [count])
+    #expect(explanation.sentences.contains("Every generate request failed: \(text) got error 13."))
+  }
+
+  @Test(arguments: [false, true]) func aRunWhoseFinalReadsAllFailedGetsAWarning(hasFailed: Bool)
+    throws
+  {
+    let read = StoreWriter.Operation(name: "read", result: "1", exchanges: [])
+    var last = read
+    last.options = ", :final? true"
+    if hasFailed { (last.type, last.result, last.error) = ("info", nil, "[:abort nil]") }
+    var writer = try StoreWriter(.init(name: "add", value: "1", exchanges: []), read, last)
+    writer.removeJournal()
+    let outcome = StoreExplanation(try writer.read(results: Self.valid)).comparison.outcome
+    #expect(outcome.verdict == .valid)
+    #expect(outcome.warnings == (hasFailed ? [RunVerdict.uncheckedFinalState] : []))
   }
 
   /// Explains a run of two nodes without a journal, in which every poll on the second node times out.

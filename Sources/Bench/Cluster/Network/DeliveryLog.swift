@@ -36,6 +36,8 @@ package struct DeliveryLog: Sendable {
   /// The latest entries, in a ring buffer.
   private var tail: [Entry] = []
   private var tailCount = 0
+  /// The period in which the dropped messages were in flight; `nil` if none was dropped.
+  package private(set) var gap: ClosedRange<Instant>?
 
   /// Creates an empty log that retains the first `headCountMax` and the latest `tailCountMax` entries.
   package init(headCountMax: Int = 1 << 17, tailCountMax: Int = 1 << 18) {
@@ -65,8 +67,15 @@ package struct DeliveryLog: Sendable {
     if tail.count < tailCountMax {
       tail.append(entry)
     } else {
-      tail[tailCount % tailCountMax] = entry
+      let oldest: Int = tailCount % tailCountMax
+      widenGap(by: tail[oldest])
+      tail[oldest] = entry
     }
     tailCount += 1
+  }
+
+  private mutating func widenGap(by dropped: Entry) {
+    let known: ClosedRange<Instant> = gap ?? dropped.sentAt...dropped.sentAt
+    gap = min(known.lowerBound, dropped.sentAt)...max(known.upperBound, dropped.endedAt)
   }
 }

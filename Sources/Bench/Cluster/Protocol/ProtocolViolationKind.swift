@@ -118,7 +118,8 @@ extension ProtocolViolationKind {
   package static let flood: ProtocolViolationKind = ProtocolViolationKind(
     "flood", .isIgnored,
     "The node sent many messages, and few answers to clients. The usual causes are a retry loop "
-      + "without a delay, or a handler that is blocked or waits for an unreachable peer.",
+      + "without a delay, a handler that is blocked or waits for an unreachable peer, or "
+      + "forwarding values that the node already has.",
     verdictOfMaelstrom: "Maelstrom stores every message, and may run out of memory.",
     isAdvisory: true)
   package static let notPaused: ProtocolViolationKind = ProtocolViolationKind(

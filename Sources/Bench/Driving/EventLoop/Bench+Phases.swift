@@ -150,10 +150,9 @@ extension Bench {
     while load.clients.outstandingCount > 0, !isOver { turn() }
     phaseLimit = nil
     let waitsAfter: [Double] = table.map { runQueueSeconds(in: $0) } ?? []
-    final = FinalPhaseFigures(
-      seconds: clock.now().seconds(since: start), subjectCount: load.workload.finalSubjectCount(),
-      readerCount: load.finalReaderCount, finishedReaderCount: load.finishedReaderCount,
-      recoverySeconds: recoverySeconds, operations: firstOperation..<load.workload.operationCount(),
-      runQueueSeconds: zip(waitsAfter, waitsBefore).map { $0 - $1 }.max() ?? 0)
+    final = load.finalFigures(since: firstOperation)
+    final.seconds = clock.now().seconds(since: start)
+    final.recoverySeconds = recoverySeconds
+    final.runQueueSeconds = zip(waitsAfter, waitsBefore).map { $0 - $1 }.max() ?? 0
   }
 }

@@ -63,6 +63,8 @@ package struct FinalPhaseFigures: Equatable, Sendable {
   package var readerCount = 0
   /// The number of those clients that read everything.
   package var finishedReaderCount = 0
+  /// Whether clients tried to read, and none of their reads succeeded.
+  package var haveAllReadsFailed: Bool = false
   /// The time from the end of the load to the start of the phase.
   package var recoverySeconds: Double = 0
   /// The indices of its operations in the history.

@@ -18,20 +18,23 @@ package struct RequestOutcomes: Sendable {
     case timeout, malformedReply
     /// An error reply; the code is `nil` if it is no integer.
     case error(Int64?)
+    /// An error reply whose code was not recorded, and is not one that Maelstrom defines.
+    case otherError
 
     /// Maelstrom leaves the codes from this one up to the nodes.
     private static let customCodeMin: Int64 = 1000
 
+    /// The code of an error reply, if it is known.
+    package var code: Int64? { if case .error(let code) = self { code } else { nil } }
+
     /// Whether this is an error that a working handler may return, such as a follower's error 11.
     package var isRefusal: Bool {
-      guard case .error(let code?) = self else { return false }
+      guard let code else { return false }
       return StandardErrorCode(code)?.isOrdinary ?? (code >= Self.customCodeMin)
     }
   }
 
   package struct Tally: Sendable {
-    /// The maximum number of distinct failures; further ones count as errors without a code.
-    private static let kindCountMax: Int = 50
     /// The minimum distance between the beginnings of two periods in a sample.
     private static let sampleNanoseconds: Int64 = 250_000_000
     /// One last failure proves nothing: the end of the run may have interrupted the request.
@@ -72,10 +75,11 @@ package struct RequestOutcomes: Sendable {
       markServed(begun: begun)
     }
 
-    package mutating func record(_ failure: Failure, begun: Int64, ended: Int64) {
-      let hasRoom: Bool = failures.count < Self.kindCountMax || failures[failure] != nil
-      let counted: Failure = hasRoom || failure == .timeout ? failure : .error(nil)
-      failures[counted, default: 0] += 1
+    /// - Parameter counted: the key in `failures`, if it differs; `FailedRequests` limits the number of codes.
+    package mutating func record(
+      _ failure: Failure, as counted: Failure? = nil, begun: Int64, ended: Int64
+    ) {
+      failures[counted ?? failure, default: 0] += 1
       let period: ClosedRange<Int64> = begun...max(begun, ended)
       Self.sample(period, into: &failurePeriods)
       if begun >= lastSuccessAt { lastFailureCount += 1 }

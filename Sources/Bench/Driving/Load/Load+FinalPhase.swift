@@ -1,3 +1,4 @@
+import MKChecking
 import MKPlatform
 
 // The final phase: after the load, clients read the nodes' state, a few at a time. A client pauses if its
@@ -27,9 +28,25 @@ extension Load {
     continueFinal(slot)
   }
 
-  /// The number of clients that have completed their final reads.
+  /// The number of clients that have completed their final reads, whatever the outcomes.
   var finishedReaderCount: Int {
     (0..<clients.count).count { clients[$0].finalState == .done }
+  }
+
+  /// Returns the counts of the final phase, whose operations begin at an index in the history.
+  func finalFigures(since firstOperation: Int) -> FinalPhaseFigures {
+    let operations: Range<Int> = firstOperation..<workload.operationCount()
+    // Kafka's final phase also has operations without a request.
+    let reads: [RecordedOperation] = operations.map(workload.recorded).filter { $0.lines != nil }
+    let okCount: Int = reads.count { $0.outcome == .ok }
+    // A client that reads only once is done even if that read has failed.
+    let successfulCount: Int =
+      workload.description.hasSingleFinalRead ? okCount : finishedReaderCount
+    return FinalPhaseFigures(
+      subjectCount: workload.finalSubjectCount(), readerCount: finalReaderCount,
+      finishedReaderCount: successfulCount,
+      haveAllReadsFailed: !reads.isEmpty && okCount == 0 && successfulCount == 0,
+      operations: operations)
   }
 
   /// Whether every client that takes part is done.

@@ -83,10 +83,10 @@ extension Load {
           violation = add(.earlyMessage, "", line, of: node) ?? violation
         }
       }
-      traffic[node].countMessage(at: line.position)
+      traffic[node].countMessageToServer(at: line.position, time: now)
       forward(line, defect, to: .node(receiver))
     case .service(let service):
-      traffic[node].countMessage(at: line.position)
+      traffic[node].countMessageToServer(at: line.position, time: now)
       forward(line, defect, to: .service(service))
     case .unknown:
       let services = Services.Name.allCases.map(\.rawValue).joined(separator: ", ")
@@ -170,9 +170,10 @@ extension Load {
       clients[slot].lines.reply = line.position
     }
     if reply.kind == .error {
-      count(.error(reply.code), of: slot)
       let request = failedRequest(slot)
-      failures.addError(code: reply.code, text: reply.text, in: line.bytes, request)
+      let counted: RequestOutcomes.Failure = failures.addError(
+        code: reply.code, text: reply.text, in: line.bytes, request)
+      count(.error(reply.code), as: counted, of: slot)
       let isDefinite: Bool = StandardErrorCode(reply.code)?.isDefinite ?? false
       endOperation(slot, outcome: workload.outcome(of: slot, isDefinite: isDefinite))
       becomeIdle(slot)

@@ -309,10 +309,12 @@ package struct Load: ~Copyable {
   }
 
   /// Counts the failure of a client's current request.
-  mutating func count(_ failure: RequestOutcomes.Failure, of slot: Int) {
+  mutating func count(
+    _ failure: RequestOutcomes.Failure, as counted: RequestOutcomes.Failure? = nil, of slot: Int
+  ) {
     guard let rpc: Int = clients[slot].request?.rpc else { return }
     requests[rpc, clients[slot].node].record(
-      failure, begun: clients[slot].invokedAt, ended: Int64(clamping: now.nanoseconds))
+      failure, as: counted, begun: clients[slot].invokedAt, ended: Int64(clamping: now.nanoseconds))
   }
 
   /// Describes a client's current request, which has just failed.
@@ -343,7 +345,10 @@ package struct Load: ~Copyable {
       guard isOverdue(slot, drainedAt: drainedAt) else { continue }
       figures.timeoutCount += 1
       count(.timeout, of: slot)
-      failures.addUnanswered(failedRequest(slot))
+      // The output of a muted node is not read.
+      let wasNodeSilent: Bool =
+        !mutedNodes[node] && !traffic[node].hasSentToServers(since: clients[slot].invokedAt)
+      failures.addUnanswered(failedRequest(slot), wasNodeSilent: wasNodeSilent)
       clients.timedOutRequests.insert(
         RequestID(client: clients[slot].name, messageID: Int64(clients[slot].messageID)))
       endOperation(slot, outcome: workload.outcome(of: slot, isDefinite: false))

@@ -1,3 +1,5 @@
+import MKPlatform
+
 /// Counts a node's output, to detect a node that sends a flood of messages instead of answering.
 struct NodeTraffic {
   /// A flood in progress.
@@ -21,6 +23,8 @@ struct NodeTraffic {
   private var messageCount: Int = 0
   /// The position of the latest of those in the spool.
   private(set) var latestPosition: Int64 = 0
+  /// When the node last sent a message to a node or a service, in nanoseconds.
+  private var sentToServerAt: Int64?
   /// The sums over the latest intervals, as long as the node has flooded in each.
   private var flood: Flood = Flood()
   var isFloodReported: Bool = false
@@ -30,6 +34,17 @@ struct NodeTraffic {
     messageCount += 1
     latestPosition = position
   }
+
+  /// Counts a message to a node or a service.
+  mutating func countMessageToServer(at position: Int64, time: Instant) {
+    countMessage(at: position)
+    sentToServerAt = Int64(clamping: time.nanoseconds)
+  }
+
+  /// Whether the node has sent a message to a node or a service since a time.
+  ///
+  /// The delivery log cannot show that: it lacks the middle of a long run, and the messages in flight.
+  func hasSentToServers(since time: Int64) -> Bool { sentToServerAt.map { $0 >= time } ?? false }
 
   /// Whether the node has been flooding for a while.
   var isFlooding: Bool { flood.seconds >= Self.floodSecondsMin }

@@ -31,6 +31,8 @@ package struct MessageExplainer {
 
   /// The delivery log, sorted by send time.
   let log: [DeliveryLog.Entry]
+  /// The period from which the log lacks messages.
+  private let gap: ClosedRange<Instant>?
   let endpoints: EndpointNumbers
   /// The lines of clients and services, and the lines of nodes.
   private let requests: any RecordedLines
@@ -41,6 +43,7 @@ package struct MessageExplainer {
     replies: any RecordedLines
   ) {
     self.log = log.entries.sorted(on: \.sentAt.nanoseconds)
+    gap = log.gap
     self.endpoints = endpoints
     self.requests = requests
     self.replies = replies
@@ -58,7 +61,8 @@ package struct MessageExplainer {
         var notes: [Int: String] = [:]
         // A hint is not worth reading every message of the services.
         if anomalies[anomaly].consequence != .none {
-          let services: ServiceRecord = record ?? ServiceRecord(log, between: endpoints, text: text)
+          let services: ServiceRecord =
+            record ?? ServiceRecord(log, gap: gap, between: endpoints, text: text)
           record = services
           let evidence: ServiceEvidence = ServiceEvidence(
             for: explanation, of: anomalies[anomaly].kind, in: services)

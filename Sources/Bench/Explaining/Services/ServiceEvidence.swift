@@ -93,14 +93,19 @@ private struct EvidenceSearch {
 
   private func value(_ subject: Subject, since start: Int64) -> Value {
     var value: Value = Value(subject: subject)
-    for index in record.indices(during: start...span.upperBound).prefix(Self.distanceMax) {
+    let searched: Range<Int> = record.indices(during: start...span.upperBound).prefix(
+      Self.distanceMax)
+    for index in searched {
       if let first: Int = value.writes.first, index > first + Self.neighbourCountMax { break }
       let call: ServiceCall = calls[index]
       guard call.kind != .read, !value.writes.contains(where: { calls[$0].key == call.key }),
         holds(call, subject), call.kind == .write || subject.find(in: line(of: call)) != nil
       else { continue }
       if call.isStored { value.writes.append(index) }
-      if call.isRefused { value.refusal = index }
+      // A successful retry may be among the calls that the log lacks.
+      if call.isRefused, !record.hasGap(between: index, and: searched.upperBound - 1) {
+        value.refusal = index
+      }
     }
     return value
   }
@@ -133,6 +138,8 @@ private struct EvidenceSearch {
         return ServiceEvidence([.stored])
       }
       let (call, replaced): (ServiceCall, ServiceCall) = (calls[eraser], calls[write])
+      // The value may have been erased by an earlier write, which the log lacks.
+      guard call.previous != nil else { return nil }
       let symptom: Symptom =
         call.kind == .compareAndSet
         ? .erasingCompareAndSet

@@ -35,7 +35,7 @@ struct ServiceCall {
   fileprivate var expected: Int?
   fileprivate var error: StandardErrorCode?
 
-  /// The write whose value the key had when this call arrived.
+  /// The write whose value the key had when this call arrived; `nil` if the log may lack that write.
   var previous: Int?
   /// Whether this is a write that took effect, and the next such write of its key.
   var isStored: Bool = false
@@ -53,21 +53,25 @@ package struct ServiceRecord {
 
   /// The delivery log, sorted by send time.
   let log: [DeliveryLog.Entry]
+  private let gap: ClosedRange<Instant>?
   let text: (DeliveryLog.Entry) -> [UInt8]?
   private(set) var calls: [ServiceCall] = []
   /// The keys as JSON; a key that several services have appears once for each.
   private(set) var keys: [String] = []
-  /// The time until which the record is complete.
+  /// The time until which the record is complete, apart from the log's gap.
   private(set) var end: Int64 = .max
   /// The writes that replaced a value which their node had not read, each with its node's read.
   private(set) var lostUpdates: [(read: Int, write: Int)] = []
 
-  /// - Parameter text: returns the line of a message, if it was retained.
+  /// - Parameters:
+  ///   - gap: the period from which the log lacks messages.
+  ///   - text: returns the line of a message, if it was retained.
   package init(
-    _ log: [DeliveryLog.Entry], between endpoints: EndpointNumbers,
+    _ log: [DeliveryLog.Entry], gap: ClosedRange<Instant>?, between endpoints: EndpointNumbers,
     text: @escaping (DeliveryLog.Entry) -> [UInt8]?
   ) {
     self.log = log
+    self.gap = gap
     self.text = text
     readCalls(between: endpoints)
     // A service writes its replies in order, which decides between calls that arrive together.
@@ -98,6 +102,13 @@ package struct ServiceRecord {
   func answer(to call: ServiceCall) -> Int64? {
     guard let reply: Int = call.reply, log[reply].fate == .arrived else { return nil }
     return Int64(clamping: log[reply].endedAt.nanoseconds)
+  }
+
+  /// Whether the log may lack a call that arrived between the calls with these indices.
+  func hasGap(between earlier: Int, and later: Int) -> Bool {
+    guard let gap else { return false }
+    return log[calls[earlier].request].endedAt <= gap.upperBound
+      && log[calls[later].request].endedAt >= gap.lowerBound
   }
 
   /// The calls that arrived during a period.
@@ -189,7 +200,7 @@ package struct ServiceRecord {
         isStored = succeeds && (value == nil || call.value != call.expected)
         if value != nil, !isStored, succeeds != isExpected { isStale = true }
       }
-      calls[index].previous = previous
+      if let previous, !hasGap(between: previous, and: index) { calls[index].previous = previous }
       calls[index].isStale = isStale && call.service != .linearizable
       guard isStored else { continue }
       calls[index].isStored = true
@@ -227,6 +238,7 @@ package struct ServiceRecord {
       let sentAt: Int64 = sending(of: call)
       guard let replaced: Int = call.previous,
         let read: Int = use.reads.last(where: { answer(to: calls[$0]) ?? .max <= sentAt }),
+        !hasGap(between: read, and: index),
         (calls[read].value ?? zero) != calls[replaced].value
       else { continue }
       lostUpdates.append((read, index))

@@ -1,3 +1,4 @@
+import MKNodeServices
 import MKPlatform
 
 /// One operation of a history, without its value.
@@ -10,6 +11,10 @@ package struct IndexedOperation {
   var outcome: StoredOutcome?
   /// Why it did not succeed.
   package var error: OperationError.Kind?
+  /// The code of its error reply, if Maelstrom defines it.
+  package fileprivate(set) var errorCode: StandardErrorCode?
+  /// Whether Maelstrom has marked it as a final read, which it does in broadcast and the counters.
+  package let isFinal: Bool
   /// Whether the operation sends a request to a node.
   package fileprivate(set) var sendsRequest: Bool
   /// The range of its requests in the worker's calls.
@@ -75,7 +80,7 @@ package struct HistoryIndex {
         openCount += 1
         return operations.append(
           IndexedOperation(
-            process: process, name: line.name, invoked: line.time,
+            process: process, name: line.name, invoked: line.time, isFinal: line.isFinal,
             sendsRequest: line.name != .crash && !line.seeksToBeginning))
       }
       guard let number: Int = open.removeValue(forKey: process) else { return }
@@ -86,6 +91,7 @@ package struct HistoryIndex {
       guard let range: Range<Int> = line.error else { return }
       let error: OperationError = OperationError(bytes.extracting(range))
       operations[number].error = error.kind
+      operations[number].errorCode = error.code
       if error.kind == .noClient { operations[number].sendsRequest = false }
       failureCounts[error.kind, default: 0] += 1
       let isShort: Bool = range.count <= 1000

@@ -1,3 +1,4 @@
+import MKNodeServices
 import MKPlatform
 
 /// The reason why an operation did not succeed, from its `:error` in the history.
@@ -29,5 +30,19 @@ package struct OperationError {
     ]
     self.bytes = bytes
     kind = prefixes.first { start.starts(with: $0.prefix.utf8) }?.kind ?? .other
+  }
+
+  /// The code of an error reply; `nil` unless Maelstrom defines it, because the history has only its name.
+  ///
+  /// The name stands in `[:abort "text"]`, or in `{:type :rpc-error, …, :name :abort, …}`.
+  package var code: StandardErrorCode? {
+    let marker: String = bytes.first == UInt8(ascii: "[") ? "[:" : ":name :"
+    guard kind == .errorReply,
+      let start: Int = bytes.indices.first(where: { bytes[$0...].starts(with: marker.utf8) })
+    else { return nil }
+    let name: ArraySlice<UInt8> = bytes[(start + marker.utf8.count)...].prefix {
+      !" ,]}".utf8.contains($0)
+    }
+    return StandardErrorCode.allCases.first { name.elementsEqual($0.name.utf8) }
   }
 }

@@ -2,6 +2,7 @@ import MKChecking
 import MKCluster
 import MKDriving
 import MKExplaining
+import MKMaelstromStore
 import MKPlatform
 
 /// The verdict on a stored run, compared with Maelstrom's.
@@ -34,6 +35,9 @@ struct VerdictComparison: Sendable {
       observations.availability = run.log?.availability
       observations.hasFailedAvailability =
         run.verdict?.failedCheckers.contains("availability") ?? false
+      let finalReads: [IndexedOperation] = run.operations.index.operations.filter(\.isFinal)
+      observations.haveAllFinalReadsFailed =
+        !finalReads.isEmpty && !finalReads.contains(where: \.isOK)
     }
     let check: Judgement =
       observations.gaps.isEmpty ? judgement : Self.certainPart(of: judgement, run)

@@ -27,7 +27,11 @@ struct OperationTotals {
 
   /// The errors by code, the most frequent first.
   private var errors: [(code: String, count: Int)] {
-    requests.failures.byFrequency.compactMap { failure, count in
+    var failures: [RequestOutcomes.Failure: Int] = requests.failures
+    if let count: Int = failures.removeValue(forKey: .otherError) {
+      failures[.error(nil), default: 0] += count
+    }
+    return failures.byFrequency.compactMap { failure, count in
       if case .error(let code) = failure { (code.map(String.init) ?? "other", count) } else { nil }
     }
   }

@@ -6,11 +6,11 @@ import MKPlatform
 
 /// The failed requests of one kind.
 struct FailureReport: Sendable {
-  /// The error code; `nil` for a timeout, or if the code is not an integer.
+  /// The error code; `nil` for a timeout, for `other codes`, or if the code is not an integer.
   let code: Int64?
-  /// What the code means, or `no reply`.
+  /// What the code means, `other codes`, or `no reply`.
   let name: String
-  /// The error's text.
+  /// The error's text as JSON, or `other texts`.
   let text: String?
   let count: Int
   /// The explanation of the first such request.
@@ -21,13 +21,19 @@ struct FailureReport: Sendable {
 
   /// `error 13 (crash)`, or `no reply`.
   var label: String {
-    name == Self.noReply ? name : "error \(code.map { String($0) } ?? "without a code") (\(name))"
+    switch name {
+    case Self.noReply: name
+    case Self.otherCodes: "errors with \(name)"
+    default: "error \(code.map { String($0) } ?? "without a code") (\(name))"
+    }
   }
 
   /// `error 13 (crash): "no handler for send"`.
   var title: String { label + (text.map { ": \($0)" } ?? "") }
 
   static let noReply = "no reply"
+  static let otherCodes: String = "other codes"
+  static let otherTexts: String = "other texts"
 
   /// Formats the failure for a terminal: its name, its count, and the messages of the first occurrence.
   func text(columnCount: Int?) -> String {
@@ -61,24 +67,39 @@ extension FailedRequests {
     }
     let errors: [FailureReport] = self.errors.sorted { -$0.count }.map { kind in
       FailureReport(
-        code: kind.code, name: StandardErrorCode(kind.code)?.name ?? "unknown",
-        text: kind.text.isEmpty ? nil : PrintableText.of(kind.text, byteCountMax: 400),
-        count: kind.count,
+        code: kind.failure.code, name: kind.name, text: kind.printableText, count: kind.count,
         explanation: Explanation(
           summary: "", lines: line(kind.first, .request) + line(kind.first, .reply)))
     }
     guard let unanswered else { return errors }
     let messages = explainer().messages(
       of: unanswered.node, from: unanswered.begun, until: unanswered.ended)
-    let summary =
-      "The first came from c\(unanswered.client). "
-      + (messages.isEmpty
-        ? "After it, n\(unanswered.node) sent nothing to other nodes or services."
-        : "These messages of n\(unanswered.node) and its peers followed.")
+    let node: String = "n\(unanswered.node)"
+    let activity: String =
+      if !messages.isEmpty {
+        "These messages of \(node) and its peers followed."
+      } else if wasNodeSilent {
+        "After it, \(node) sent nothing to other nodes or services before the timeout."
+      } else {
+        "The messages of \(node) from that time were not retained."
+      }
+    let summary: String = "The first came from c\(unanswered.client). \(activity)"
     let report = FailureReport(
       code: nil, name: FailureReport.noReply, text: nil, count: max(timeoutCount, 1),
       explanation: Explanation(summary: summary, lines: line(unanswered, .request) + messages))
     return [report] + errors
+  }
+}
+
+extension FailedRequests.Kind {
+  fileprivate var name: String {
+    if failure == .otherError { return FailureReport.otherCodes }
+    return StandardErrorCode(failure.code)?.name ?? "unknown"
+  }
+
+  fileprivate var printableText: String? {
+    guard let text else { return failure == .otherError ? nil : FailureReport.otherTexts }
+    return text.isEmpty ? nil : PrintableText.of(text, byteCountMax: 400)
   }
 }
 

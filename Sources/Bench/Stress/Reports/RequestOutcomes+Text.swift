@@ -20,6 +20,7 @@ extension RequestOutcomes.Failure {
     case .timeout: "timed out"
     case .malformedReply: "got a malformed reply"
     case .error(let code): code.map { "got error \($0)" } ?? "got an error without a valid code"
+    case .otherError: "got an error whose code was not recorded"
     }
   }
 }

@@ -46,6 +46,7 @@ struct RunJudgement: Sendable {
     var observations: RunVerdict.Observations = RunVerdict.Observations(
       violations: result.violations, availability: result.options.availability,
       requests: requests, disturbances: result.disturbances,
+      haveAllFinalReadsFailed: result.final.haveAllReadsFailed,
       isStrict: result.options.isStrict, ruling: ruling)
     if let limit: PhaseLimit = result.expiredPhase {
       observations.gaps = [

@@ -29,6 +29,8 @@ struct RunVerdict: Sendable {
     /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
     var requests: RequestOutcomes?
     var disturbances: Disturbances = Disturbances()
+    /// Whether there were final reads, and none succeeded.
+    var haveAllFinalReadsFailed: Bool = false
     /// Whether the violations that Maelstrom tolerates make the run invalid.
     var isStrict: Bool = false
     /// The outcome of a replay; `nil` for any other run.
@@ -42,6 +44,9 @@ struct RunVerdict: Sendable {
     /// One sentence that begins with the name, and explains it.
     let meaning: String
   }
+
+  static let uncheckedFinalState: String =
+    "No final read succeeded, so the final state was not checked."
 
   let verdict: Verdict
   /// The verdict without the last two rules.
@@ -92,6 +97,7 @@ struct RunVerdict: Sendable {
     warnings =
       (partlyServed ?? [])
       + found.filter { !counts($0) }.map { $0.warning(decidingRun: decidingRun) }
+      + (observations.haveAllFinalReadsFailed && losses.isEmpty ? [Self.uncheckedFinalState] : [])
     if verdict == .valid, !counted.isEmpty {
       tolerated.append(Tolerated(counted))
     } else if !counted.isEmpty {

@@ -23,6 +23,10 @@ import Testing
     }
   }
 
+  @Test func theGapCoversTheDroppedEntries() {
+    #expect([7, 8, 12].map { log($0).gap } == [nil, 4...4, 4...8])
+  }
+
   @Test func aFullLogStaysWithinItsDocumentedSize() {
     #expect(MemoryLayout<DeliveryLog.Entry>.stride == 32)
   }

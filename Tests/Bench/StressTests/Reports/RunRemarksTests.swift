@@ -120,13 +120,14 @@ import Testing
   }
 
   /// A blocked node that only acknowledges its peer's messages has the same counts as one in a retry loop.
-  @Test func aFloodIsExplainedByItsCountsAndBothUsualCauses() {
+  @Test func aFloodIsExplainedByItsCountsAndItsUsualCauses() {
     let judgement = run { $0.faults.add(.flood, of: "n0", time: 0) }
     let text = judgement.problems(columnCount: nil).joined()
       .split(whereSeparator: \.isWhitespace).joined(separator: " ")
     for part in [
       "many messages, and few answers to clients", "a retry loop without a delay",
       "a handler that is blocked or waits for an unreachable peer",
+      "forwarding values that the node already has",
     ] {
       #expect(text.contains(part))
     }

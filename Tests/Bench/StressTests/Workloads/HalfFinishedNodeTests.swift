@@ -58,7 +58,10 @@ struct HalfFinishedNodeTests {
     let sentence = "Every \(one.type) request\(one.node.map { " on n\($0)" } ?? "") failed"
     let hunt = hunt(lenient)
     for text in [lastLines(lenient), lastLines(strict), hunt.text(columnCount: 1000)] {
-      #expect(text.split(separator: "\n").last?.contains(sentence) == true, "\(text)")
+      let lines = text.split(separator: "\n").filter {
+        !$0.hasSuffix(RunVerdict.uncheckedFinalState)
+      }
+      #expect(lines.last?.contains(sentence) == true, "\(text)")
       for other in Self.types(of: one.workload) where other != one.type {
         #expect(
           !text.lowercased().contains("no \(other) ") && !text.contains("the \(other) op"),

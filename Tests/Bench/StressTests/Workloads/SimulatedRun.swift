@@ -70,8 +70,7 @@ struct SimulatedRun {
     }
     load.stopBeginning()
     serve(&load, by: &node)
-    var final = FinalPhaseFigures()
-    final.operations = count..<load.workload.operationCount()
+    let final = load.finalFigures(since: count)
     return (trial(load, final, isStrict: false), trial(load, final, isStrict: true))
   }
 

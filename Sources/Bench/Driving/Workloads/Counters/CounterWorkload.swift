@@ -36,7 +36,7 @@ struct CounterWorkload: ~Copyable, Workload {
         RPC("add", RPC.Member("delta", .integer(deltas)), reply: "add_ok"),
         RPC("read", reply: "read_ok", RPC.Member("value", .integer())),
       ],
-      validSummary: "Every final read returned the sum of the adds.",
+      validSummary: "Every successful final read returned the sum of the adds.",
       finalSubject: FinalSubject(noun: "counter"), finalClientsAtOnce: 100,
       hasSingleFinalRead: true)
   }

@@ -41,7 +41,7 @@ struct EchoWorkload: ~Copyable, Workload {
     let echo: RPC.Member = RPC.Member("echo", .value)
     return WorkloadDescription(
       workload: name, rpcs: [RPC("echo", echo, reply: "echo_ok", echo)],
-      validSummary: "Every request was answered with the value that it carried.",
+      validSummary: "Every successful request returned the value that it carried.",
       valueForm: NumberForm(prefix: "\"Please echo ", suffix: "\""))
   }
 

@@ -50,7 +50,7 @@ struct SetWorkload: ~Copyable, Workload {
           reply: name == .broadcast ? "broadcast_ok" : "add_ok"),
         RPC("read", reply: "read_ok", RPC.Member(names.listMember, .values)),
       ],
-      validSummary: "Every final read contained every acknowledged value.",
+      validSummary: "Every successful final read contained every acknowledged value.",
       optionGroups: [.sets], uniqueness: .global, finalSubject: FinalSubject(noun: "value"),
       finalClientsAtOnce: 25, hasSingleFinalRead: true)
   }

@@ -7,9 +7,8 @@ import MKPlatform
 struct ErrorReply {
   /// The error's code, name and text: `11 temporarily-unavailable "not now"`.
   let text: String
-  /// The code; `nil` if it is no integer, or not known.
-  let number: Int64?
-  private var code: StandardErrorCode? { StandardErrorCode(number) }
+  /// The code, if Maelstrom defines it.
+  let code: StandardErrorCode?
 
   /// Parses a line; `nil` if it is not an error reply.
   init?(_ line: [UInt8]) {
@@ -18,18 +17,22 @@ struct ErrorReply {
     }
     guard member("type")?.elementsEqual(#""error""#.utf8) ?? false else { return nil }
     let code = member("code").map { String(decoding: $0, as: UTF8.self) } ?? "no code"
-    number = Int64(code)
-    let name = StandardErrorCode(number).map { " \($0.name)" } ?? ""
+    self.code = StandardErrorCode(Int64(code))
+    let name = self.code.map { " \($0.name)" } ?? ""
     let message = member("text").map { " " + PrintableText.of($0, byteCountMax: 120) } ?? ""
     text = "\(code)\(name)\(message)"
   }
 
   /// Reads the error of an operation, which has the name of its code.
   init(_ error: OperationError) {
-    let description: String = error.errorText
-    let name: String = String(description.prefix { $0 != " " })
-    number = StandardErrorCode.allCases.first { $0.name == name }?.rawValue
-    text = (number.map { "\($0) " } ?? "") + description
+    code = error.code
+    text = (code.map { "\($0.rawValue) " } ?? "") + error.errorText
+  }
+
+  /// Creates an error of which only the code is known.
+  init(code: StandardErrorCode?) {
+    self.code = code
+    text = (code.map { "\($0.rawValue) \($0.name)" } ?? "unknown") + " (text not retained)"
   }
 
   /// Whether a correct node returns this error: the key does not exist, or the precondition of a cas failed.

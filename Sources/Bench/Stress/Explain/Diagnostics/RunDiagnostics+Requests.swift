@@ -1,13 +1,14 @@
 import MKDriving
 import MKExplaining
 import MKMaelstromStore
+import MKNodeServices
 import MKPlatform
 
 // The history records which operations failed and why. The journal adds their messages if it has them: an
 // interrupted run loses the end of each journal file, and a short run loses all of it.
 
 extension RunDiagnostics {
-  /// How many error replies are read to group them by their text.
+  /// How many error replies are grouped by their text; later ones are grouped by their code.
   private static let errorCountMax: Int = 20_000
 
   /// A request that did not get its expected reply.
@@ -87,7 +88,7 @@ extension RunDiagnostics {
     switch index.operations[number].error {
     case .timeout: .timeout
     case .malformedReply: .malformedReply
-    case .errorReply: index.failures[number].map { .error(ErrorReply($0.error).number) }
+    case .errorReply: index.operations[number].errorCode.map { .error($0.rawValue) } ?? .otherError
     case .noClient, .other, nil: nil
     }
   }
@@ -193,18 +194,20 @@ extension RunDiagnostics {
 
   private func errors(_ failures: [Failure]) -> [Anomaly] {
     var groups: [String: ErrorGroup] = [:]
-    for failure in failures.prefix(Self.errorCountMax) {
+    var lacksTexts: Bool = false
+    for (number, failure) in failures.enumerated() {
       let type: String = type(of: failure)
-      guard let error: ErrorReply = errorReply(of: failure), !error.isExpected(for: type) else {
-        continue
-      }
+      let reply: ErrorReply? = number < Self.errorCountMax ? errorReply(of: failure) : nil
+      let error: ErrorReply = reply ?? ErrorReply(code: errorCode(of: failure))
+      if error.isExpected(for: type) { continue }
+      if reply == nil { lacksTexts = true }
       groups[error.text, default: ErrorGroup(first: failure)].count += 1
       groups[error.text]?.types.insert(type)
     }
     let sorted: [(key: String, value: ErrorGroup)] = groups.sorted {
       ($1.value.count, $0.key) < ($0.value.count, $1.key)
     }
-    let qualifier: String = failures.count > Self.errorCountMax ? "at least " : ""
+    let qualifier: String = lacksTexts ? "at least " : ""
     return anomaly(
       .errorReply, count: sorted.reduce(0) { $0 + $1.value.count },
       sorted.prefix(Self.exampleCount).map { text, group in
@@ -213,6 +216,11 @@ extension RunDiagnostics {
           summary: "\(text): \(qualifier)\(Quantity.times(group.count)), in answer to \(types).",
           lines: lines(of: group.first, replyNote: "the first such reply"))
       })
+  }
+
+  private func errorCode(of failure: Failure) -> StandardErrorCode? {
+    guard let number: Int = failure.operation else { return errorReply(of: failure)?.code }
+    return index.operations[number].errorCode
   }
 
   /// Reads an error from the journal if that is complete or the only source; otherwise from the history.
