@@ -42,6 +42,8 @@ package struct RequestOutcomes: Sendable {
 
     package private(set) var okCount: Int = 0
     package var failures: [Failure: Int] = [:]
+    /// The number of refusals among the failures, including those that count as `otherError`.
+    package private(set) var refusalCount: Int = 0
     /// When a sample of the failed requests began and ended, in nanoseconds.
     package var failurePeriods: [ClosedRange<Int64>] = []
 
@@ -63,7 +65,7 @@ package struct RequestOutcomes: Sendable {
 
     package var requestCount: Int { okCount + failureCount }
 
-    package var servedCount: Int { okCount + failures.filter(\.key.isRefusal).values.reduce(0, +) }
+    package var servedCount: Int { okCount + refusalCount }
 
     /// Whether the handler served requests, but not the last ones.
     package var endsUnserved: Bool { unservedCount >= Self.unservedCountMin }
@@ -84,6 +86,7 @@ package struct RequestOutcomes: Sendable {
       Self.sample(period, into: &failurePeriods)
       if begun >= lastSuccessAt { lastFailureCount += 1 }
       if failure.isRefusal {
+        refusalCount += 1
         markServed(begun: begun)
       } else if lastServedAt != .min, begun >= lastServedAt {
         unservedCount += 1
@@ -94,6 +97,7 @@ package struct RequestOutcomes: Sendable {
     /// Adds the tally of another node or run.
     package mutating func add(_ other: Tally) {
       okCount += other.okCount
+      refusalCount += other.refusalCount
       failures.merge(other.failures, uniquingKeysWith: +)
       failurePeriods += other.failurePeriods
       lastFailureCount += other.lastFailureCount

@@ -192,7 +192,7 @@ extension RequestOutcomes {
 }
 
 extension RequestOutcomes.Tally {
-  var hasRefusals: Bool { failures.keys.contains(where: \.isRefusal) }
+  var hasRefusals: Bool { refusalCount > 0 }
 
   /// The number of requests that were refused because a key was absent or had another value.
   fileprivate var mismatchCount: Int {

@@ -86,6 +86,12 @@ struct FailedRequestsTests {
     #expect(totals.row.last?.hasPrefix("200 with code other, 3 with code 13") == true)
   }
 
+  @Test func aRefusalWhoseCodeIsBeyondTheLimitIsStillARefusal() {
+    var tally = RequestOutcomes.Tally()
+    tally.record(.error(5000), as: .otherError, begun: 0, ended: 1)
+    #expect(tally.hasRefusals && tally.servedCount == 1)
+  }
+
   /// The request is made at 1 s. The explainer's log is empty, as if it had dropped that part of the run.
   @Test(arguments: [
     ("n1", 2.0, false), ("lin-kv", 2, false), ("n1", 0.5, true), ("nobody", 2, false),
