@@ -5,7 +5,7 @@ import Testing
 
 @testable import LogStore
 
-/// Three promises hold under any interleaving of appends, closes and failures:
+/// Three promises hold under any interleaving of appends, closes and failures.
 ///
 /// 1. Under `SyncPolicy.always`, an append that succeeds is durable.
 /// 2. A batch with a definite error is never replayed.
@@ -43,7 +43,9 @@ import Testing
     #expect(error { try journal.close() } == .closed)
   }
 
-  /// The second call begins during the first one's sync. Each later pause lets it get as far as it can.
+  /// The second call begins during the first one's sync.
+  ///
+  /// Each later pause lets it get as far as it can.
   @Test(arguments: [false, true])
   func aSecondCloseWaitsForTheFirstAndThrowsClosed(checkpointFails: Bool) throws {
     let files = SharedFiles()
@@ -104,7 +106,9 @@ import Testing
     }
   }
 
-  /// Makes writes and syncs slow, and some of them fail. A write may fail after a part of its frame.
+  /// Makes writes and syncs slow, and some of them fail.
+  ///
+  /// A write may fail after a part of its frame.
   private func injectFaults(into files: SharedFiles, seed: UInt64) {
     let generator = Mutex(SeededGenerator(seed: seed))
     files.withLock { $0.pieceByteCount = 700 }

@@ -92,7 +92,9 @@ struct FailedRequestsTests {
     #expect(tally.hasRefusals && tally.servedCount == 1)
   }
 
-  /// The request is made at 1 s. The explainer's log is empty, as if it had dropped that part of the run.
+  /// The request is made at 1 s.
+  ///
+  /// The explainer's log is empty, as if it had dropped that part of the run.
   @Test(arguments: [
     ("n1", 2.0, false), ("lin-kv", 2, false), ("n1", 0.5, true), ("nobody", 2, false),
   ])
