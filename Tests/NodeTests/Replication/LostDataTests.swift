@@ -124,6 +124,55 @@ import Testing
     cluster.expect(0, .poll(records: "[2,7]"))
   }
 
+  /// n2 confirms the exchange before n1 shows n0 its loss.
+  ///
+  /// n0's next message to n2 acknowledges that confirmation, so n2 sends no other.
+  @Test func aConfirmationFromBeforeTheLossWasKnownStillCounts() throws {
+    func goes(_ line: String, from sender: Int, to receiver: Int) -> Bool {
+      line.contains(#""src":"n\#(sender)","dest":"n\#(receiver)""#)
+    }
+    // Only n1 learns of n0's first incarnation.
+    let cluster = ManualCluster(nodeCount: 3)
+    cluster.deliver { $0.contains("n2") ? nil : $0 }
+    cluster.inFlight = []
+    cluster.states[0].wipe()
+    for node in [0, 2] { cluster.restart(node) }
+
+    // Until n2's `complete` has arrived, n0 gets nothing from n1, nor n2's answer to its first greeting.
+    var answer: String?
+    var returning: String?
+    var isConfirmed = false
+    for _ in 0..<1_000 where !isConfirmed {
+      cluster.deliver(milliseconds: 10) { line in
+        if goes(line, from: 1, to: 0) {
+          if line.contains(#""returning":true"#), line.contains(#""batch""#) { returning = line }
+          return nil
+        }
+        guard goes(line, from: 2, to: 0) else { return line }
+        if answer == nil, line.contains(#""acks":[1]"#) {
+          answer = line
+          return nil
+        }
+        if line.contains(#""complete":true"#) { isConfirmed = true }
+        return line
+      }
+    }
+    try #require(isConfirmed && cluster.states[0].membership == .joining)
+
+    // n1 shows the loss and ends its return before any time passes. n2's answer arrives last.
+    _ = cluster.receive(try #require(returning), to: 0)
+    try #require(cluster.states[0].membership == .recovering)
+    while let index = cluster.inFlight.firstIndex(where: { !$0.line.contains("n2") }) {
+      let (receiver, line) = cluster.inFlight.remove(at: index)
+      _ = cluster.receive(line, to: receiver)
+    }
+    _ = cluster.receive(try #require(answer), to: 0)
+
+    cluster.deliver(milliseconds: 10_000)
+    #expect(cluster.states.map(\.membership) == [.member, .member, .member])
+    cluster.expect(0, .send("7", at: 0))
+  }
+
   @Test func aNewNodeJoinsBesideAnOlderPeer() {
     let cluster = ManualCluster(nodeCount: 2)
     cluster.expect(0, .send("7", at: 0))
