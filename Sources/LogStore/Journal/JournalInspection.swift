@@ -1,3 +1,6 @@
+import MKLibc
+import MKPlatform
+
 /// A report on a journal's files, made without changing them.
 public struct JournalInspection: Equatable, Sendable {
   /// The directory of the journal.
@@ -98,6 +101,25 @@ extension Journal {
     try systemCall(SystemFiles().names(in: parent)).sorted().filter {
       exists(in: parent, named: $0)
     }
+  }
+
+  /// Returns the names of `directoryNames`, and those of the entries that may hold a journal but cannot be read.
+  ///
+  /// - Throws: `system` if there is no such directory, or it cannot be read.
+  package static func namesToInspect(in parent: String) throws(JournalError) -> [String] {
+    try systemCall(SystemFiles().names(in: parent)).sorted().filter {
+      // Only root may read a file system's `lost+found`. It is no owner's directory, because `+` is escaped.
+      exists(in: parent, named: $0)
+        || $0 != "lost+found" && isUnreadableDirectory(JournalDirectory(in: parent, named: $0).path)
+    }
+  }
+
+  /// Whether an entry cannot be read as a directory, although it is one or may lead to one.
+  private static func isUnreadableDirectory(_ path: String) -> Bool {
+    guard (try? SystemFiles().names(in: path)) == nil else { return false }
+    if let target: stat = Paths.status(path) { return target.st_mode & S_IFMT == S_IFDIR }
+    // An entry is not found if it has just been removed, or if its name is not UTF-8.
+    return Paths.statusOfLink(path) != nil || errno != ENOENT
   }
 
   /// Whether the subdirectory `name` of `parent` holds a journal.

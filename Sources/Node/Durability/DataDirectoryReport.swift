@@ -10,15 +10,27 @@ struct DataDirectoryReport {
 
   /// Reads all journals in `directory`, and changes nothing.
   ///
-  /// - Throws: if the directory, or one in it, cannot be read.
+  /// A journal that cannot be read is reported with the cause.
+  ///
+  /// - Throws: if `directory` itself cannot be read.
   init(of directory: String) throws(JournalError) {
-    let names = try Journal.directoryNames(in: directory)
+    let names = try Journal.namesToInspect(in: directory)
     var lines: [String] = []
     var isIntact = true
     for name in names {
-      var visitor = MembersVisitor()
-      let journal = try Journal.inspect(in: directory, named: name, handingTo: &visitor)
       if !lines.isEmpty { lines.append("") }
+      var visitor = MembersVisitor()
+      let journal: JournalInspection
+      do {
+        journal = try Journal.inspect(in: directory, named: name, handingTo: &visitor)
+      } catch {
+        lines.append(error.description)
+        if let advice: String = NodeDirectory.brokenLink(name, in: directory) {
+          lines.append("  " + advice)
+        }
+        isIntact = false
+        continue
+      }
       lines += Self.lines(about: journal, visitor.members)
       if journal.refusal != nil { isIntact = false }
       if let advice = NodeDirectory.wrongName(name, ownedBy: journal.owner) {
@@ -26,8 +38,9 @@ struct DataDirectoryReport {
         isIntact = false
       }
     }
-    let advice = names.isEmpty ? NodeDirectory.mistakenForDataDirectory(directory) : nil
-    if names.isEmpty { lines = [advice ?? "there is no journal in \(directory)"] }
+    let advice = NodeDirectory.mistakenForDataDirectory(directory)
+    if let advice { lines.append(advice) }
+    if lines.isEmpty { lines = ["there is no journal in \(directory)"] }
     text = lines.map { PrintableText.of($0) }.joined(separator: "\n")
     self.isIntact = isIntact && advice == nil
   }

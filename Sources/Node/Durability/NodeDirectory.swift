@@ -1,4 +1,6 @@
 import LogStore
+import MKLibc
+import MKPlatform
 
 /// Advice for users who have confused the directories of journals; each function returns nil if there is none.
 enum NodeDirectory {
@@ -43,5 +45,14 @@ enum NodeDirectory {
       owner.utf8.allSatisfy({ 0x61...0x7A ~= $0 || 0x30...0x39 ~= $0 || $0 == 0x2D || $0 == 0x5F })
     else { return nil }
     return "the directory is called \(name), and \(owner) will look for it as \(owner): rename it"
+  }
+
+  /// Explains why an entry of the data directory is not found, if it is a link to a path that does not exist.
+  static func brokenLink(_ name: String, in directory: String) -> String? {
+    let path: String = "\(directory)/\(name)"
+    guard Paths.statusOfLink(path) != nil, Paths.status(path) == nil, errno == ENOENT else {
+      return nil
+    }
+    return "it is a symbolic link whose target is missing"
   }
 }

@@ -99,6 +99,76 @@ import Testing
     #expect(try node.end().contains("\(directory.path)/n5 is also a journal of n0"))
   }
 
+  /// A reason why a node's directory cannot be read.
+  enum Obstacle {
+    case missingTarget, linkToItself, noPermission, noSearchPermission
+
+    /// Permissions do not apply to root, but links do.
+    static let effective: [Obstacle] =
+      [.missingTarget, .linkToItself]
+      + (geteuid() == 0 ? [] : [.noPermission, .noSearchPermission])
+
+    /// Creates an entry at a path, and returns what the report should say about it.
+    func create(at path: String) throws -> String {
+      switch self {
+      case .missingTarget:
+        try #require(symlink("not-mounted/n1", path) == 0)
+        return "cannot read the directory \(path): No such file or directory\n"
+          + "  it is a symbolic link whose target is missing"
+      case .linkToItself:
+        try #require(symlink(path, path) == 0)
+        return "cannot read the directory \(path): Too many levels of symbolic links"
+      case .noPermission:
+        try #require(mkdir(path, 0) == 0)
+        return "cannot read the directory \(path): Permission denied"
+      case .noSearchPermission:
+        try #require(mkdir(path, 0o700) == 0)
+        try Data().write(to: URL(fileURLWithPath: path + "/0000000001.journal"))
+        try #require(chmod(path, 0o400) == 0)
+        return "cannot open \(path)/0000000001.journal: Permission denied"
+      }
+    }
+  }
+
+  @Test(arguments: Obstacle.effective)
+  func anUnreadableDirectoryIsNamedAndTheOtherJournalsAreReported(obstacle: Obstacle) throws {
+    let intact = try DataDirectoryReport(of: directory.path).text
+    let problem = try obstacle.create(at: directory.path + "/a1")
+    defer { chmod(directory.path + "/a1", 0o700) }
+    let node = try NodeProcess(["--inspect", directory.path])
+    #expect(try node.readToEnd().text == "\(problem)\n\n\(intact)\n")
+    try node.expectExit(1)
+    try FileManager.default.removeItem(atPath: directory.path + "/n0")
+    let report = try DataDirectoryReport(of: directory.path)
+    #expect(report.text == problem && !report.isIntact)
+  }
+
+  @Test(arguments: Obstacle.effective.filter { $0 != .noSearchPermission })
+  func anUnreadableDirectoryDoesNotAffectOtherNodes(obstacle: Obstacle) throws {
+    _ = try obstacle.create(at: directory.path + "/n1")
+    defer { chmod(directory.path + "/n1", 0o700) }
+    #expect(try Journal.directoryNames(in: directory.path) == ["n0"])
+    let node = try NodeProcess(["--quiet", "--data-dir", directory.path]).initialized()
+    #expect(try !node.end().contains("n1"))
+  }
+
+  @Test(arguments: Obstacle.effective.filter { $0 != .noSearchPermission })
+  func entriesThatHoldNoJournalAreNotMentioned(obstacle: Obstacle) throws {
+    let intact = try DataDirectoryReport(of: directory.path).text
+    _ = try obstacle.create(at: directory.path + "/lost+found")
+    defer { chmod(directory.path + "/lost+found", 0o700) }
+    try #require(mkdir(directory.path + "/empty", 0o700) == 0)
+    try #require(symlink("unreadable file", directory.path + "/link to a file") == 0)
+    // Some file systems refuse the second name, which is not UTF-8.
+    for name in [Array("unreadable file".utf8), [0x66, 0xE9]] {
+      let path = (Array("\(directory.path)/".utf8) + name + [0]).map { CChar(bitPattern: $0) }
+      let file = creat(path, 0)
+      if file >= 0 { close(file) }
+    }
+    let report = try DataDirectoryReport(of: directory.path)
+    #expect(report.text == intact && report.isIntact)
+  }
+
   @Test func theProgramPrintsTheReport() throws {
     var node = try NodeProcess(["--inspect", directory.path])
     let text = try node.readToEnd().text
