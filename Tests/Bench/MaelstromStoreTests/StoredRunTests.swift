@@ -96,12 +96,17 @@ import Testing
       writer.wait(seconds: 5)
     }
     writer.removeJournal()
+    return try explain(writer, nodes: nodes, workload: "kafka")
+  }
+
+  /// Explains a run of two clients that Maelstrom calls valid, and returns the text as one line.
+  private func explain(_ writer: StoreWriter, nodes: String, workload: String) throws -> String {
     let log = """
       2026-01-01 00:00:00,001{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test:
       {:concurrency 2
-       :name "kafka"
+       :name "\(workload)"
        :nodes [\(nodes)]
-       :workload :kafka}
+       :workload :\(workload)}
 
       """
     return StoreExplanation(try writer.read(results: Self.valid, log: log)).text(columnCount: 1000)
@@ -122,6 +127,39 @@ import Testing
     let text = try explainFailedPolls(nodes: #""n0" "n1""#, grudge: grudge)
     #expect(text.contains("unserved-request") != isExcused, "\(text)")
     #expect(text.hasSuffix("the run is valid, with 1 warning") == isExcused, "\(text)")
+  }
+
+  /// The file that has the code of an error which Maelstrom does not define.
+  enum CodeSource: CaseIterable { case history, journal, truncatedJournal, neither }
+
+  /// Explains a run of two nodes, the second of which answers every echo with an error.
+  private func explainErrors(code: Int64, in source: CodeSource) throws -> String {
+    let thrown =
+      #""indeterminate: throw+: {:type :rpc-error, :code \#(code), :name :unknown, :definite? false}""#
+    var writer = try StoreWriter(concurrency: 2)
+    for number in 0..<6 {
+      let error = source == .history ? thrown : #"[:unknown "ask n0"]"#
+      var refused = StoreWriter.Operation.echo(number, type: "info", error: error)
+      (refused.process, refused.node) = (1 + 2 * number, "n1")
+      refused.exchanges[0].reply = [("type", .string("error")), ("code", .integer(code))]
+      writer.append(refused)
+      writer.append(.echo(number))
+    }
+    if source == .history || source == .neither { writer.removeJournal() }
+    if source == .truncatedJournal { writer.truncateNodeJournal(byteCount: 3) }
+    return try explain(writer, nodes: #""n0" "n1""#, workload: "echo")
+  }
+
+  @Test(arguments: [1000, 5000, 999], CodeSource.allCases)
+  func aCustomCodeIsARefusalIfAnyFileGivesIt(code: Int64, source: CodeSource) throws {
+    let text = try explainErrors(code: code, in: source)
+    if source != .neither, code >= 1000 {
+      #expect(!text.contains("unserved-request") && !text.contains("warning"), "\(text)")
+    } else {
+      let error = source == .neither ? "an error whose code was not recorded" : "error \(code)"
+      let remark = "unserved-request: Every echo request on n1 failed: 6 got \(error)."
+      #expect(text.contains(remark), "\(text)")
+    }
   }
 
   @Test func aSilentNodeIsReportedFirst() throws {

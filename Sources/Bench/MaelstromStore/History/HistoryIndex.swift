@@ -1,4 +1,3 @@
-import MKNodeServices
 import MKPlatform
 
 /// One operation of a history, without its value.
@@ -11,8 +10,8 @@ package struct IndexedOperation {
   var outcome: StoredOutcome?
   /// Why it did not succeed.
   package var error: OperationError.Kind?
-  /// The code of its error reply, if Maelstrom defines it.
-  package fileprivate(set) var errorCode: StandardErrorCode?
+  /// The code of its error reply, if the history gives it.
+  package fileprivate(set) var errorCode: Int64?
   /// Whether Maelstrom has marked it as a final read, which it does in broadcast and the counters.
   package let isFinal: Bool
   /// Whether the operation sends a request to a node.

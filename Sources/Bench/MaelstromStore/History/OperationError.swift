@@ -32,17 +32,20 @@ package struct OperationError {
     kind = prefixes.first { start.starts(with: $0.prefix.utf8) }?.kind ?? .other
   }
 
-  /// The code of an error reply; `nil` unless Maelstrom defines it, because the history has only its name.
+  /// The code of an error reply, if the history gives it.
   ///
-  /// The name stands in `[:abort "text"]`, or in `{:type :rpc-error, …, :name :abort, …}`.
-  package var code: StandardErrorCode? {
-    let marker: String = bytes.first == UInt8(ascii: "[") ? "[:" : ":name :"
+  /// `{:type :rpc-error, :code 14, …}` has the code itself. `[:abort "text"]` has only its name, which is
+  /// `:unknown` unless Maelstrom defines the code.
+  package var code: Int64? {
+    let hasOnlyName: Bool = bytes.first == UInt8(ascii: "[")
+    let marker: String = hasOnlyName ? "[:" : ":code "
     guard kind == .errorReply,
       let start: Int = bytes.indices.first(where: { bytes[$0...].starts(with: marker.utf8) })
     else { return nil }
-    let name: ArraySlice<UInt8> = bytes[(start + marker.utf8.count)...].prefix {
+    let word: ArraySlice<UInt8> = bytes[(start + marker.utf8.count)...].prefix {
       !" ,]}".utf8.contains($0)
     }
-    return StandardErrorCode.allCases.first { name.elementsEqual($0.name.utf8) }
+    guard hasOnlyName else { return Int64(String(decoding: word, as: UTF8.self)) }
+    return StandardErrorCode.allCases.first { word.elementsEqual($0.name.utf8) }?.rawValue
   }
 }

@@ -9,6 +9,7 @@ struct StoreWriter {
   /// An operation and its messages.
   struct Operation {
     var process = 0
+    var node = "n0"
     let name: String
     /// The value of the invocation, as EDN; `result` is that of the completion.
     var value = "nil"
@@ -48,10 +49,10 @@ struct StoreWriter {
       let number = requestCounts[operation.process, default: 0] + 1
       requestCounts[operation.process] = number
       let worker = operation.process % concurrency
-      message(worker, client, "n0", request + [("msg_id", .integer(Int64(number)))])
+      message(worker, client, operation.node, request + [("msg_id", .integer(Int64(number)))])
       guard let reply else { continue }
       message(
-        concurrency, "n0", client, reply + [("in_reply_to", .integer(Int64(number)))],
+        concurrency, operation.node, client, reply + [("in_reply_to", .integer(Int64(number)))],
         receiver: worker)
     }
     line(operation, operation.type, operation.result ?? operation.value, operation.error)

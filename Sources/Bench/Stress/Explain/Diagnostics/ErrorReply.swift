@@ -7,8 +7,8 @@ import MKPlatform
 struct ErrorReply {
   /// The error's code, name and text: `11 temporarily-unavailable "not now"`.
   let text: String
-  /// The code, if Maelstrom defines it.
-  let code: StandardErrorCode?
+  /// The code, if it is known and an integer.
+  let code: Int64?
 
   /// Parses a line; `nil` if it is not an error reply.
   init?(_ line: [UInt8]) {
@@ -17,8 +17,8 @@ struct ErrorReply {
     }
     guard member("type")?.elementsEqual(#""error""#.utf8) ?? false else { return nil }
     let code = member("code").map { String(decoding: $0, as: UTF8.self) } ?? "no code"
-    self.code = StandardErrorCode(Int64(code))
-    let name = self.code.map { " \($0.name)" } ?? ""
+    self.code = Int64(code)
+    let name = StandardErrorCode(self.code).map { " \($0.name)" } ?? ""
     let message = member("text").map { " " + PrintableText.of($0, byteCountMax: 120) } ?? ""
     text = "\(code)\(name)\(message)"
   }
@@ -26,18 +26,20 @@ struct ErrorReply {
   /// Reads the error of an operation, which has the name of its code.
   init(_ error: OperationError) {
     code = error.code
-    text = (code.map { "\($0.rawValue) " } ?? "") + error.errorText
+    text = (code.map { "\($0) " } ?? "") + error.errorText
   }
 
   /// Creates an error of which only the code is known.
-  init(code: StandardErrorCode?) {
+  init(code: Int64?) {
     self.code = code
-    text = (code.map { "\($0.rawValue) \($0.name)" } ?? "unknown") + " (text not retained)"
+    let name: String = StandardErrorCode(code)?.name ?? "unknown"
+    text = (code.map { "\($0) " } ?? "") + name + " (text not retained)"
   }
 
   /// Whether a correct node returns this error: the key does not exist, or the precondition of a cas failed.
   func isExpected(for request: String) -> Bool {
-    code == .keyDoesNotExist && ["read", "cas"].contains(request)
-      || code == .preconditionFailed && request == "cas"
+    let standard: StandardErrorCode? = StandardErrorCode(code)
+    return standard == .keyDoesNotExist && ["read", "cas"].contains(request)
+      || standard == .preconditionFailed && request == "cas"
   }
 }

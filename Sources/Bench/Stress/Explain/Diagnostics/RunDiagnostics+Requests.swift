@@ -1,7 +1,6 @@
 import MKDriving
 import MKExplaining
 import MKMaelstromStore
-import MKNodeServices
 import MKPlatform
 
 // The history records which operations failed and why. The journal adds their messages if it has them: an
@@ -88,9 +87,21 @@ extension RunDiagnostics {
     switch index.operations[number].error {
     case .timeout: .timeout
     case .malformedReply: .malformedReply
-    case .errorReply: index.operations[number].errorCode.map { .error($0.rawValue) } ?? .otherError
+    case .errorReply: errorFailure(of: index.operations[number])
     case .noClient, .other, nil: nil
     }
+  }
+
+  /// Takes the code of an error reply from the history or, if that lacks it, from the journal.
+  private func errorFailure(of operation: IndexedOperation) -> RequestOutcomes.Failure {
+    if let code: Int64 = operation.errorCode { return .error(code) }
+    let reply: ErrorReply? = lastCall(of: operation).flatMap(errorReply(to:))
+    return reply.map { .error($0.code) } ?? .otherError
+  }
+
+  /// Returns the request that decided the outcome of an operation, if the journal has it.
+  private func lastCall(of operation: IndexedOperation) -> Call? {
+    operation.calls.last.map { journal.calls[operation.worker][$0] }
   }
 
   private func journalFailures() -> [Failure] {
@@ -109,8 +120,7 @@ extension RunDiagnostics {
     index.failedOperations.compactMap { number in
       let operation: IndexedOperation = index.operations[number]
       guard let kind: OperationError.Kind = operation.error else { return nil }
-      // The last request decided the outcome.
-      let call: Call? = operation.calls.last.map { journal.calls[operation.worker][$0] }
+      let call: Call? = lastCall(of: operation)
       let node: NameNumber = call?.node ?? self.number(of: nodeName(of: operation.process))
       return Failure(kind: kind, node: node, call: call, operation: number)
     }
@@ -218,7 +228,7 @@ extension RunDiagnostics {
       })
   }
 
-  private func errorCode(of failure: Failure) -> StandardErrorCode? {
+  private func errorCode(of failure: Failure) -> Int64? {
     guard let number: Int = failure.operation else { return errorReply(of: failure)?.code }
     return index.operations[number].errorCode
   }
@@ -226,8 +236,12 @@ extension RunDiagnostics {
   /// Reads an error from the journal if that is complete or the only source; otherwise from the history.
   private func errorReply(of failure: Failure) -> ErrorReply? {
     if let call: Call = failure.call, journal.isComplete || failure.operation == nil {
-      return call.reply.flatMap(journal.line).flatMap { ErrorReply($0) }
+      return errorReply(to: call)
     }
     return details(of: failure).map { ErrorReply($0.error) }
+  }
+
+  private func errorReply(to call: Call) -> ErrorReply? {
+    call.reply.flatMap(journal.line).flatMap { ErrorReply($0) }
   }
 }
