@@ -61,8 +61,10 @@ package struct FinalPhaseFigures: Equatable, Sendable {
   package var subjectCount = 0
   /// The number of clients that took part in the final phase.
   package var readerCount = 0
-  /// The number of those clients that read everything.
+  /// The number of those clients that completed their final reads, whatever the outcomes.
   package var finishedReaderCount = 0
+  /// The number of those clients that read everything.
+  package var successfulReaderCount: Int = 0
   /// Whether clients tried to read, and none of their reads succeeded.
   package var haveAllReadsFailed: Bool = false
   /// The time from the end of the load to the start of the phase.

@@ -44,7 +44,7 @@ extension Load {
       workload.description.hasSingleFinalRead ? okCount : finishedReaderCount
     return FinalPhaseFigures(
       subjectCount: workload.finalSubjectCount(), readerCount: finalReaderCount,
-      finishedReaderCount: successfulCount,
+      finishedReaderCount: finishedReaderCount, successfulReaderCount: successfulCount,
       haveAllReadsFailed: !reads.isEmpty && okCount == 0 && successfulCount == 0,
       operations: operations)
   }

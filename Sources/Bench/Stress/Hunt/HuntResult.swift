@@ -23,7 +23,7 @@ struct HuntResult {
   /// The trials that ran to their end, and those of them that passed.
   private(set) var trialCount: Int = 0
   private var passedCount: Int = 0
-  /// The trials that passed once their nodes had more time.
+  /// The trials that passed after their nodes were read again; those reads may have failed.
   private var lateCount: Int = 0
   /// The kinds of operation that were tried, by name.
   private var kinds: [String: OperationTotals] = [:]
@@ -175,8 +175,8 @@ struct HuntResult {
     }
     if lateCount > 0 {
       remarks.append(
-        "In \(Quantity.counted(lateCount, "trial")), values were missing at first and arrived within "
-          + "Maelstrom's recovery time.")
+        "In \(Quantity.counted(lateCount, "trial")), values were missing at first, but no later "
+          + "read found them missing.")
     }
     remarks += tolerated.values.sorted().map {
       "Some trials showed a violation that counts only with --strict. \($0)"

@@ -81,7 +81,7 @@ extension FailedRequests {
       } else if wasNodeSilent {
         "After it, \(node) sent nothing to other nodes or services before the timeout."
       } else {
-        "The messages of \(node) from that time were not retained."
+        "From that time, the bench has no message on record between \(node) and other nodes or services."
       }
     let summary: String = "The first came from c\(unanswered.client). \(activity)"
     let report = FailureReport(

@@ -93,7 +93,7 @@ extension JSONEmitter {
       emitter.name(subject.name)
       emitter.integer(final.subjectCount)
       emitter.member("readers", final.readerCount)
-      emitter.member("readers_done", final.finishedReaderCount)
+      emitter.member("readers_done", final.successfulReaderCount)
     }
   }
 

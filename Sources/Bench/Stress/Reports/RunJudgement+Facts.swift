@@ -97,8 +97,8 @@ extension RunJudgement {
   private var finalPhase: String? {
     let final = result.final
     guard final.readerCount > 0, let subject = result.workload.finalSubject else { return nil }
-    let areAllDone = final.finishedReaderCount == final.readerCount
-    return (areAllDone ? "" : "\(final.finishedReaderCount) of ")
+    let areAllDone = final.successfulReaderCount == final.readerCount
+    return (areAllDone ? "" : "\(final.successfulReaderCount) of ")
       + "\(Quantity.counted(final.readerCount, "client")) read \(subject.text(count: final.subjectCount)) "
       + "in \(Quantity.fixed(final.seconds, digits: 2)) s"
   }

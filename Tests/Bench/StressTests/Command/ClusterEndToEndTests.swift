@@ -26,7 +26,7 @@ import Testing
     let outcome = try run(Self.ours) { $0.nodeCount = count }
     outcome.expect(.valid)
     #expect(outcome.result.figures.availability == 1)
-    #expect(outcome.result.final.finishedReaderCount == 12)
+    #expect(outcome.result.final.successfulReaderCount == 12)
     #expect(outcome.result.nodes.map(\.name) == (0..<count).map { "n\($0)" })
     #expect(
       outcome.result.nodes.allSatisfy { $0.ending.usage.peakMemoryByteCount ?? 0 > 1_000_000 })
@@ -51,7 +51,7 @@ import Testing
       $0.recoverySeconds = 1
     }
     outcome.expect(.valid)
-    #expect(outcome.result.final.finishedReaderCount == 12)
+    #expect(outcome.result.final.successfulReaderCount == 12)
     let injected = outcome.result.injectedFaults
     #expect(Set(injected.map(\.event.kind)) == kinds)
     #expect(injected.allSatisfy { $0.end ?? 0 >= $0.start && !$0.event.isWithoutEffect })

@@ -31,7 +31,7 @@ struct ClusterFixtureTests {
     let outcome = try run(nil) { $0.kafka.payload = shape }
     outcome.expect(.valid)
     #expect(outcome.result.figures.availability == 1)
-    #expect(outcome.result.final.finishedReaderCount == 10)
+    #expect(outcome.result.final.successfulReaderCount == 10)
     #expect(outcome.result.network.servers.delivered > 500)
   }
 

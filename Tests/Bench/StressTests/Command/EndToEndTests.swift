@@ -23,7 +23,7 @@ import Testing
     let outcome = try run(faulty: fault)
     outcome.expect(.valid)
     #expect(outcome.result.figures.operationCount == KafkaRun.operationCount)
-    #expect(outcome.result.final.finishedReaderCount == 10)
+    #expect(outcome.result.final.successfulReaderCount == 10)
   }
 
   @Test(

@@ -117,7 +117,8 @@ struct FailedRequestsTests {
     let reports = load.failures.reports(
       requests: try Spool(), replies: try Spool(), timeoutCount: 1, try! explainer())
     let summary = try #require(reports.first).explanation.summary
-    #expect(summary.contains(isSilent ? "n0 sent nothing" : "were not retained"), "\(summary)")
+    let unknown = "the bench has no message on record between n0 and other nodes or services."
+    #expect(summary.contains(isSilent ? "n0 sent nothing" : unknown), "\(summary)")
   }
 
   @Test func theFirstTimeoutIsExplained() throws {

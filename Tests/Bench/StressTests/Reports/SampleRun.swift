@@ -66,7 +66,8 @@ struct SampleRun {
     figures.benchProcessorSeconds = 1.5
     timeline.finish(at: 2_000_000_000)
     final = FinalPhaseFigures(
-      seconds: 0.5, subjectCount: 30, readerCount: 5, finishedReaderCount: 4)
+      seconds: 0.5, subjectCount: 30, readerCount: 5, finishedReaderCount: 4,
+      successfulReaderCount: 4)
     usage = NodeProcess.Usage(
       userSeconds: 0.5, systemSeconds: 0.25, peakMemoryByteCount: 20_000_000)
   }

@@ -50,8 +50,8 @@ import Testing
     run.seed = .max
     run.operationCount = scale
     run.final = FinalPhaseFigures(
-      seconds: Double(scale), subjectCount: scale, readerCount: 100_000, finishedReaderCount: 99_999
-    )
+      seconds: Double(scale), subjectCount: scale, readerCount: 100_000,
+      finishedReaderCount: 99_999, successfulReaderCount: 99_999)
     for line in lines(run) { #expect(line.count <= 79, "\(line)") }
   }
 
