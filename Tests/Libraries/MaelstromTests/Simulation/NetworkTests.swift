@@ -136,7 +136,7 @@ import Testing
     let network = try Network.simulated(seed: 1, nodes: 1) { node in
       let store = KeyValueStore(.linearizable, of: node)
       node.on("add") { message in
-        Task {
+        _ = Task {
           try await node.sleep(for: .seconds(1))
           let sum = try await store.update("sum", from: 0) { $0 + 1 }
           node.reply("add_ok", ["sum": sum], to: message)

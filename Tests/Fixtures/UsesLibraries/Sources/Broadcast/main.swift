@@ -9,7 +9,7 @@ func program(_ node: isolated Node) {
     if !messages.contains(value) {
       messages.append(value)
       for peer in node.peers where peer != message.source {
-        Task {
+        _ = Task {
           try await node.call("broadcast", ["message": value], to: peer, retry: .idempotent())
         }
       }
