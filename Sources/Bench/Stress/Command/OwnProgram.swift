@@ -30,7 +30,8 @@ enum OwnProgram {
   /// folder.
   ///
   /// The layout below `.build` depends on the build system: `x86_64-unknown-linux-gnu/release` for the native
-  /// one, and `out/Products/Release-linux` for Swift Build.
+  /// one, and `out/Products/Release-linux` for Swift Build. The default depends on the version of Swift, so the
+  /// arguments always name the build system.
   static func buildArguments(for folder: String) -> [String]? {
     guard let builds: Range<String.Index> = folder.range(of: "/.build/", options: .backwards) else {
       return nil
@@ -40,7 +41,7 @@ enum OwnProgram {
     let package: String = String(folder[..<builds.lowerBound])
     guard FileManager.default.fileExists(atPath: package + "/Package.swift") else { return nil }
     return ["--package-path", package, "-c", isDebug ? "debug" : "release"]
-      + (layout.contains("Products") ? ["--build-system", "swiftbuild"] : [])
+      + ["--build-system", layout.contains("Products") ? "swiftbuild" : "native"]
   }
 
   /// Builds a program if the folder is one of a package's build folders.

@@ -8,7 +8,8 @@ import Testing
 ///
 /// By default the runs are short, and only the verdicts are checked. For full runs with figures:
 ///
-///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter AnalysisSpeedTests
+///     BENCH=full swift test --build-system native -c release -Xswiftc -enable-testing \
+///       --filter AnalysisSpeedTests
 @Suite(.serialized) struct AnalysisSpeedTests {
   private let speed = CheckerSpeed(smallCount: 2000)
 

@@ -9,7 +9,8 @@ import Testing
 ///
 /// By default the runs are short, and only the verdicts are checked. For full runs with figures:
 ///
-///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter KafkaCheckerSpeedTests
+///     BENCH=full swift test --build-system native -c release -Xswiftc -enable-testing \
+///       --filter KafkaCheckerSpeedTests
 struct KafkaCheckerSpeedTests {
   @Test func aLongRunOfACorrectLogIsValid() {
     let speed = CheckerSpeed(smallCount: 5000)

@@ -9,7 +9,8 @@ import Testing
 ///
 /// A faulty store returns one stale read in a thousand. By default the runs are short. For full runs with figures:
 ///
-///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter RegisterCheckerSpeedTests
+///     BENCH=full swift test --build-system native -c release -Xswiftc -enable-testing \
+///       --filter RegisterCheckerSpeedTests
 struct RegisterCheckerSpeedTests {
   @Test(arguments: [2, 10], [false, true])
   func aLongRunIsJudgedInLinearTime(groupSize: Int, isFaulty: Bool) {

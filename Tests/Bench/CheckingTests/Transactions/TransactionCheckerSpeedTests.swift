@@ -10,7 +10,8 @@ import Testing
 /// A faulty store returns one stale read in a hundred. By default the runs are short, and only the verdicts
 /// are checked. For full runs with figures:
 ///
-///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter TransactionCheckerSpeedTests
+///     BENCH=full swift test --build-system native -c release -Xswiftc -enable-testing \
+///       --filter TransactionCheckerSpeedTests
 struct TransactionCheckerSpeedTests {
   @Test(arguments: [TransactionStyle.registers, .lists], [false, true])
   func aLongRunIsJudgedInLinearTime(style: TransactionStyle, isFaulty: Bool) {

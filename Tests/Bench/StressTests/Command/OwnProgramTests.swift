@@ -7,8 +7,8 @@ import Testing
   private static let package = URL(fileURLWithPath: #filePath + "/../../../../..").standardized.path
 
   @Test(arguments: [
-    ("x86_64-unknown-linux-gnu/release", ["release"]),
-    ("arm64-apple-macosx/debug", ["debug"]),
+    ("x86_64-unknown-linux-gnu/release", ["release", "--build-system", "native"]),
+    ("arm64-apple-macosx/debug", ["debug", "--build-system", "native"]),
     ("out/Products/Release-linux", ["release", "--build-system", "swiftbuild"]),
     ("out/Products/Debug", ["debug", "--build-system", "swiftbuild"]),
   ])
