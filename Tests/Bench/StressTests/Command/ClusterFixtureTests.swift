@@ -10,8 +10,7 @@ import Testing
 /// Python nodes that coordinate through lin-kv: each bug must get Maelstrom's verdict and anomaly.
 ///
 /// The header of Tests/Fixtures/cluster_node.py describes the bugs.
-@Suite(.waiting, .enabled(if: Python.isInstalled, "python3 is not in PATH"))
-struct ClusterFixtureTests {
+@Suite(.waiting, .needsPython) struct ClusterFixtureTests {
   private func run(
     _ bug: String?, finalSeconds: UInt64 = 60, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {

@@ -26,10 +26,17 @@ import Testing
     #expect(outcome.result.final.successfulReaderCount == 10)
   }
 
-  @Test(
-    arguments: [StressProcess.product("maelstrom-kafka"), StressProcess.fixture("node.py")],
-    PayloadShape.allCases)
-  func ourNodeAndOneInPythonAreValidWithEveryPayload(node: String, shape: PayloadShape) throws {
+  @Test(arguments: PayloadShape.allCases)
+  func ourNodeIsValidWithEveryPayload(shape: PayloadShape) throws {
+    try expectValid(StressProcess.product("maelstrom-kafka"), with: shape)
+  }
+
+  @Test(.needsPython, arguments: PayloadShape.allCases)
+  func aNodeInPythonIsValidWithEveryPayload(shape: PayloadShape) throws {
+    try expectValid(StressProcess.fixture("node.py"), with: shape)
+  }
+
+  private func expectValid(_ node: String, with shape: PayloadShape) throws {
     let outcome = try KafkaRun(node) {
       $0.kafka.payload = shape
       $0.operationCount = Effort.fullRounds(400)

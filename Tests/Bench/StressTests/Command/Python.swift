@@ -1,4 +1,5 @@
 import Foundation
+import Testing
 
 /// The interpreter of the Python fixtures.
 enum Python {
@@ -25,4 +26,9 @@ enum Python {
   static func node(_ fixture: String, _ arguments: String...) -> [String] {
     ["--bin", path, "--"] + Self.arguments(fixture, arguments)
   }
+}
+
+extension Trait where Self == ConditionTrait {
+  /// Skips a test on a machine without Python.
+  static var needsPython: Self { .enabled(if: Python.isInstalled, "python3 is not in PATH") }
 }

@@ -16,10 +16,11 @@ import Testing
       contentsOfFile: StressProcess.fixture("../../Examples/Python/echo.py"), encoding: .utf8)
   }
 
-  /// Runs a command with the bench and Python in its PATH.
+  /// Runs a command with the bench in its PATH, and Python if it is installed.
   private func shell(_ command: String) throws -> (status: Int32, output: String) {
     let python = URL(fileURLWithPath: Python.path).deletingLastPathComponent().path
-    return try StressProcess.shell("PATH=${0%/*}:'\(python)':$PATH; \(command)", in: folder.path)
+    let path = Python.isInstalled ? "'\(python)':$PATH" : "$PATH"
+    return try StressProcess.shell("PATH=${0%/*}:\(path); \(command)", in: folder.path)
   }
 
   /// Creates a file through another process.
@@ -42,14 +43,19 @@ import Testing
     }
   }
 
+  @Test(arguments: Effort.cases(["Echo --count 1", "5 --count 100", "5A --count 100"]))
+  func theCorrectedCommandLineWorks(line: String) throws {
+    try followSuggestions(of: "stress \(line) --seed 1 --time-limit 60")
+  }
+
   @Test(
+    .needsPython,
     arguments: Effort.cases([
       "1 --count 1 node.py", "1 --count 1 'my node'", "1 --count 1 plain.py", "1 --count 1 crlf.py",
       "1 --count 1 python3 node.py", "1 --count 1 --bin 'python3 node.py'",
-      "echo --count 1 node.py",
-      "--count 1 --bin ./node.py 1", "Echo --count 1", "5 --count 100", "5A --count 100",
+      "echo --count 1 node.py", "--count 1 --bin ./node.py 1",
     ]))
-  func theCorrectedCommandLineWorks(line: String) throws {
+  func theCorrectedCommandLineStartsAScript(line: String) throws {
     try write(script.utf8, to: "node.py")
     try write(script.utf8, to: "my node", mode: 0o644)
     try write(script.drop { $0 != "\n" }.utf8, to: "plain.py", mode: 0o644)
@@ -57,7 +63,7 @@ import Testing
     try followSuggestions(of: "stress \(line) --seed 1 --time-limit 60")
   }
 
-  @Test func aChallengeStartsThePythonOfAVirtualEnvironment() throws {
+  @Test(.needsPython) func aChallengeStartsThePythonOfAVirtualEnvironment() throws {
     try write("import installed_module\n\(script)".utf8, to: "node.py")
     let created = try shell(
       """
@@ -69,7 +75,7 @@ import Testing
       of: "stress 1 --count 1 --bin 'python3 node.py'", after: ". .venv/bin/activate")
   }
 
-  @Test func theCommandsAfterARunWork() throws {
+  @Test(.needsPython) func theCommandsAfterARunWork() throws {
     try write(script.utf8, to: "my node", mode: 0o644)
     let refusal = try shell("stress 1 --bin 'my node'").output
     #expect(try shell(String(#require(refusal.firstMatch(of: #/run (chmod.*)/#)).1)).status == 0)
@@ -83,7 +89,7 @@ import Testing
     #expect(try shell("\(command) --count 1").status == 0 && result()["challenge"] is NSNull)
   }
 
-  @Test func theCommandsAfterShrinkingWork() throws {
+  @Test(.needsPython) func theCommandsAfterShrinkingWork() throws {
     try write(script.replacing(#"body["echo"]"#, with: #""wrong""#).utf8, to: "my node")
     let output = try shell("stress -w echo --count 2 --shrink --bin 'my node'").output
     let commands = output.split(separator: "\n").filter { $0.contains(" smallest-") }

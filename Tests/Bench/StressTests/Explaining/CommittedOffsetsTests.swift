@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// A node whose commit erases the offsets of all other keys, and its corrected twin.
-@Suite(.waiting) struct CommittedOffsetsTests {
+@Suite(.waiting, .needsPython) struct CommittedOffsetsTests {
   private static let replay = [
     #"{"options":[]}"#,
     #"{"src":"c1","dest":"n0","body":{"type":"commit_offsets","offsets":{"a":3}}}"#,

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// What a run reports about a node that exits, or whose handler fails.
-@Suite(.waiting) struct NodeFailureTests {
+@Suite(.waiting, .needsPython) struct NodeFailureTests {
   @Test func aTimeoutShowsTheTracebackOfTheHandler() throws {
     let run = try MistakenRun("FailingHandler", "-w echo --count 1 --concurrency 1")
     #expect(run.status == 1 && run.output.contains("KeyError: 'ehco'"), "\(run.output)")

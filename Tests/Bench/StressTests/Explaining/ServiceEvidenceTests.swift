@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// The causes that the messages of the services prove or contradict, on real nodes.
-@Suite(.waiting) struct ServiceEvidenceTests {
+@Suite(.waiting, .needsPython) struct ServiceEvidenceTests {
   struct Case: CustomTestStringConvertible, Sendable {
     let mistake: String
     var options: [String] = []

@@ -62,7 +62,7 @@ import Testing
     #expect(compared.status == 2 && compared.errors.contains("is the result of a hunt"))
   }
 
-  @Test(.enabled(if: Python.isInstalled && Effort.isFull))
+  @Test(.needsPython, .enabled(if: Effort.isFull))
   func reorderedReplicationIsFoundAndItsTwinIsNotAccused()
     throws
   {
@@ -78,9 +78,8 @@ import Testing
     #expect(run.status == 1 && json["seconds"] as? Double ?? 0 >= 10, "\(run)")
   }
 
-  @Test(.enabled(if: Python.isInstalled && Effort.isFull)) func aNodeThatStartsSlowlyDoesNotEscape()
-    throws
-  {
+  @Test(.needsPython, .enabled(if: Effort.isFull))
+  func aNodeThatStartsSlowlyDoesNotEscape() throws {
     let run = try hunt(
       "-w broadcast --node-count 2 --nemesis partition --time-limit 600",
       node: fixture("sends-once", "faulty")
@@ -91,14 +90,13 @@ import Testing
   /// Its second final reads are complete, but Maelstrom would read only once.
   ///
   /// The first three repetitions with a single reading pass, as they may by chance.
-  @Test(.enabled(if: Python.isInstalled && Effort.isFull)) func aNodeThatAReadRepairsDoesNotEscape()
-    throws
-  {
+  @Test(.needsPython, .enabled(if: Effort.isFull))
+  func aNodeThatAReadRepairsDoesNotEscape() throws {
     let run = try hunt("-w broadcast --node-count 2 --time-limit 600", node: quirk("lazy")).run
     #expect(run.status == 1, "\(run)")
   }
 
-  @Test(.enabled(if: Python.isInstalled && Effort.isFull))
+  @Test(.needsPython, .enabled(if: Effort.isFull))
   func aRaceShrinksToAHeldMessageAndItsReplayPassesAfterTheFix() throws {
     let (run, json) = try hunt(
       "5b --time-limit 600 --shrink-time 600", node: fixture("poll-gap", "faulty"))
@@ -109,16 +107,14 @@ import Testing
     #expect(try replay(fixture("poll-gap", "corrected")) == 0)
   }
 
-  @Test(.enabled(if: Python.isInstalled)) func aViolationBeforeAnyRequestReplays() throws {
+  @Test(.needsPython) func aViolationBeforeAnyRequestReplays() throws {
     let run = try hunt("1 --time-limit 600 --shrink-time 600", node: quirk("second-init")).run
     #expect(
       run.output.contains("Found second-init-ok") && run.output.contains("no request"), "\(run)")
     #expect(try replay(quirk("second-init")) == 1 && replay(quirk("plain-echo")) == 0)
   }
 
-  @Test(.enabled(if: Python.isInstalled)) func aHuntAndAReplayBothCountAnEmptyListOnlyIfStrict()
-    throws
-  {
+  @Test(.needsPython) func aHuntAndAReplayBothCountAnEmptyListOnlyIfStrict() throws {
     let run = try hunt("5a --time-limit 3 --strict", node: quirk("empty-list")).run
     #expect(run.status == 1 && run.output.contains("Found empty-list"), "\(run)")
     #expect(try replay(quirk("empty-list"), options: ["--strict"]) == 1)
@@ -131,12 +127,12 @@ import Testing
       result.text(columnCount: 200).contains("only with --strict. empty-list breaks this rule"))
   }
 
-  @Test(.enabled(if: Python.isInstalled)) func aHarmlessViolationDoesNotHideAnother() throws {
+  @Test(.needsPython) func aHarmlessViolationDoesNotHideAnother() throws {
     let run = try hunt("5a --time-limit 600 --strict", node: quirk("lower-commit")).run
     #expect(run.status == 1 && run.output.contains("Found lower-commit"), "\(run)")
   }
 
-  @Test(.enabled(if: Python.isInstalled)) func errorsAreCountedByKindAndCode() throws {
+  @Test(.needsPython) func errorsAreCountedByKindAndCode() throws {
     let (run, json) = try hunt("5a --time-limit 1", node: quirk("one-record"))
     let sends = (json["operation_kinds"] as? [String: [String: Any]])?["send"] ?? [:]
     let (count, okCount) = (sends["count"] as? Int ?? 0, sends["ok"] as? Int ?? 0)
@@ -155,32 +151,27 @@ import Testing
     #expect(totals.remark(ordinaryErrors: [.preconditionFailed]) == nil)
   }
 
-  @Test(.enabled(if: Python.isInstalled)) func aKindThatNeverSucceedsGivesStatus2HoweverRare()
-    throws
-  {
+  @Test(.needsPython) func aKindThatNeverSucceedsGivesStatus2HoweverRare() throws {
     let (run, json) = try hunt("3a --time-limit 0.001", node: quirk("dead-read"))
     #expect(run.status == 2 && (json["summary"] as? String ?? "").contains("no read"), "\(run)")
     #expect(json["operations"] as? Int ?? .max < 100 && run.output.contains("TypeError"), "\(run)")
   }
 
-  @Test(.enabled(if: Python.isInstalled)) func aSuspicionThatRemainsMakesTheHuntInconclusive()
-    throws
-  {
+  @Test(.needsPython) func aSuspicionThatRemainsMakesTheHuntInconclusive() throws {
     let run = try hunt("1 --time-limit 0.001", node: quirk("refuses-echo")).run
     #expect(run.status == 2 && run.output.contains("inconclusive"), "\(run)")
     #expect(run.errors.contains("alone"), "\(run)")
   }
 
   /// Of the replays that start side by side, all but one fail to start.
-  @Test(.enabled(if: Python.isInstalled)) func aRunThatIsNotJudgedDoesNotCountAsPassed() throws {
+  @Test(.needsPython) func aRunThatIsNotJudgedDoesNotCountAsPassed() throws {
     let (run, json) = try hunt("1 --time-limit 600", node: quirk("exclusive"))
     let finding = try #require(json["finding"] as? [String: Any], "\(run)")
     #expect(finding["replays"] as? Int ?? 0 >= 3, "\(run)")
     #expect(finding["failed_replays"] as? Int == finding["replays"] as? Int, "\(run)")
   }
 
-  @Test(.enabled(if: Python.isInstalled)) func clustersStartOneAtATimeUntilTheirCostIsKnown() throws
-  {
+  @Test(.needsPython) func clustersStartOneAtATimeUntilTheirCostIsKnown() throws {
     var options = try Options.table.parsed(
       ["-w", "echo", "--count", "1", "--concurrency", "1", "--quiet"] + quirk("plain-echo"))
     options.trial = TrialSettings()
@@ -230,7 +221,7 @@ import Testing
   }
 
   /// The nodes do not replicate, and take 0.1 s for a read, in which they may ask a peer in vain.
-  @Test(.enabled(if: Python.isInstalled), arguments: [true, false])
+  @Test(.needsPython, arguments: [true, false])
   func aSlowFinalReadThatAsksAPeerProvesALossOnlyOnAnIdleMachine(asksPeer: Bool) throws {
     let script = """
       import json, sys, time

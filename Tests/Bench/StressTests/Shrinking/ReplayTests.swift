@@ -58,23 +58,32 @@ import Testing
     #expect(trial.judgement.complaints.contains("lost-update"))
   }
 
-  /// Release 1.0.0 wrote these files, in which held messages have numbers on their links.
   @Test(arguments: [
     ("held", "correct g-counter", "wrong-final-read"),
     ("partition", "correct broadcast", "lost"),
-    ("delayed", "repeated-cas faulty", "impossible-read"),
-    ("delayed", "repeated-cas corrected", nil),
   ])
-  func aFileOfAnEarlierReleasePlaysAsBefore(name: String, node: String, violation: String?) throws {
+  func aFileOfAnEarlierReleasePlaysAsBefore(name: String, node: String, violation: String) throws {
+    try playEarlierFile(name, on: StressProcess.product("FaultyNode"), node, expecting: violation)
+  }
+
+  @Test(
+    .needsPython,
+    arguments: [("repeated-cas faulty", "impossible-read"), ("repeated-cas corrected", nil)])
+  func aDelayInAFileOfAnEarlierReleasePlaysAsBefore(node: String, violation: String?) throws {
+    let program = StressProcess.fixture("Hunt/node.py")
+    try playEarlierFile("delayed", on: program, node, expecting: violation)
+  }
+
+  /// Plays a file of release 1.0.0, in which held messages have numbers on their links.
+  private func playEarlierFile(
+    _ name: String, on program: String, _ arguments: String, expecting violation: String?
+  ) throws {
     let path = StressProcess.fixture("Replays/\(name).ndjson")
     let text = try String(contentsOfFile: path, encoding: .utf8)
     var options = try Options().replaying(text)
     #expect(options.replayFile == text)
-    let program =
-      name == "delayed"
-      ? StressProcess.fixture("Hunt/node.py") : StressProcess.product("FaultyNode")
     (options.program, options.programArguments) = (
-      program, node.split(separator: " ").map(String.init)
+      program, arguments.split(separator: " ").map(String.init)
     )
     (options.isQuiet, options.recoverySeconds) = (true, 0.3)
     // A busy machine may let a node's timeout pass unnoticed, or release a message too early.

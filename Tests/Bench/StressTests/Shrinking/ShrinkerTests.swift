@@ -162,8 +162,18 @@ import Testing
   private static let cases: [Case] =
     quickCases + (Effort.isFull ? slowCases : []) + (Effort.isExhaustive ? longCases : [])
 
-  @Test(arguments: cases)
+  @Test(arguments: cases.filter { !$0.usesClusterFixture })
   func theSmallestRunIsFound(fault: Case) throws {
+    try expectShortReport(of: fault)
+  }
+
+  @Test(
+    .needsPython, .enabled(if: Effort.isExhaustive), arguments: cases.filter(\.usesClusterFixture))
+  func theSmallestRunOfAClusterInPythonIsFound(fault: Case) throws {
+    try expectShortReport(of: fault)
+  }
+
+  private func expectShortReport(of fault: Case) throws {
     let small = try search(fault)
     let text = small.text(columnCount: 79)
     #expect(text.contains(small.violationName) && text.split(separator: "\n").count < 50, "\(text)")
