@@ -15,6 +15,9 @@ struct JournalNames {
     unfinished = names.filter(JournalDirectory.isUnfinished)
   }
 
+  /// Whether there is neither a file nor a recorded end.
+  var isEmpty: Bool { numbers.isEmpty && recordedEnds.isEmpty }
+
   /// The lowest number whose file should exist and does not.
   var missingNumber: UInt64? {
     if let index = numbers.indices.first(where: { numbers[$0] != $0 + 1 }) {

@@ -120,7 +120,7 @@ extension Options {
         0   the input ended, or the reader closed stdout
         1   reading, writing or persisting failed, the node is in conflict with
             its peers, stdout stayed blocked for 0.7 seconds after a signal, or
-            --inspect found damage
+            --inspect found a journal that is damaged, unreadable or misplaced
         64  the command line is invalid
       """)
 }

@@ -33,7 +33,7 @@ struct DataDirectoryReport {
       }
       lines += Self.lines(about: journal, visitor.members)
       if journal.refusal != nil { isIntact = false }
-      if let advice = NodeDirectory.wrongName(name, ownedBy: journal.owner) {
+      if let advice = NodeDirectory.wrongName(name, in: directory, ownedBy: journal.owner) {
         lines.append("  " + advice)
         isIntact = false
       }

@@ -99,6 +99,32 @@ import Testing
     #expect(try node.end().contains("\(directory.path)/n5 is also a journal of n0"))
   }
 
+  @Test(arguments: [false, true])
+  func aReplacedDirectoryShouldBeMovedOut(isDamaged: Bool) throws {
+    if isDamaged {
+      var bytes = try Data(contentsOf: file)
+      bytes[100] ^= 1
+      try bytes.write(to: file)
+    }
+    try #require(rename(directory.path + "/n0", directory.path + "/n0.old") == 0)
+    try NodeProcess(["--data-dir", directory.path]).initialized().end()
+    let report = try DataDirectoryReport(of: directory.path)
+    #expect(!report.isIntact && !report.text.contains("rename"))
+    #expect(
+      report.text.hasSuffix("n0 does not use this directory: move it out of the data directory"))
+  }
+
+  /// The entry n0 leads to n0's only journal, or to that of n1.
+  @Test(arguments: ["n5", "n1"])
+  func theOnlyJournalOfANodeShouldNotBeMovedOut(target: String) throws {
+    try NodeProcess(["--data-dir", directory.path]).initialized("n1").end()
+    try #require(rename(directory.path + "/n0", directory.path + "/n5") == 0)
+    try #require(symlink(target, directory.path + "/n0") == 0)
+    let report = try DataDirectoryReport(of: directory.path)
+    #expect(report.text.hasSuffix("called n5, and n0 will look for it as n0: rename it"))
+    #expect(!report.text.contains("move it out"))
+  }
+
   /// A reason why a node's directory cannot be read.
   enum Obstacle {
     case missingTarget, linkToItself, noPermission, noSearchPermission

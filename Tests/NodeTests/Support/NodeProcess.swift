@@ -57,11 +57,12 @@ final class NodeProcess {
   init(
     _ arguments: [String] = [], input: End = .pipe, output: End = .pipe, errors: End = .pipe,
     inheriting inheritance: Inheritance = Inheritance(), limit: String? = nil,
-    isAsOnMacOS: Bool = false
+    workingDirectory: String? = nil, isAsOnMacOS: Bool = false
   ) throws {
     let variables = try isAsOnMacOS ? MacOSImitation.environment.map { "\($0)=\($1)" } : []
+    let entering = workingDirectory.map { ["/bin/sh", "-c", #"cd "$0" && exec "$@""#, $0] } ?? []
     let command =
-      (isAsOnMacOS ? ["/usr/bin/env"] + variables : [])
+      entering + (isAsOnMacOS ? ["/usr/bin/env"] + variables : [])
       + (limit.map {
         ["/bin/sh", "-c", "ulimit \($0) && exec \"$0\" \"$@\"", Self.path]
       } ?? [Self.path])
