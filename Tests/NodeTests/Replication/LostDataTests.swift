@@ -128,9 +128,6 @@ import Testing
   ///
   /// n0's next message to n2 acknowledges that confirmation, so n2 sends no other.
   @Test func aConfirmationFromBeforeTheLossWasKnownStillCounts() throws {
-    func goes(_ line: String, from sender: Int, to receiver: Int) -> Bool {
-      line.contains(#""src":"n\#(sender)","dest":"n\#(receiver)""#)
-    }
     // Only n1 learns of n0's first incarnation.
     let cluster = ManualCluster(nodeCount: 3)
     cluster.deliver { $0.contains("n2") ? nil : $0 }

@@ -110,3 +110,8 @@ final class ManualCluster {
     #expect(states[node].membership == .member)
   }
 }
+
+/// Whether a line is a message between these two nodes of a `ManualCluster`, in this direction.
+func goes(_ line: String, from sender: Int, to receiver: Int) -> Bool {
+  line.contains(#""src":"n\#(sender)","dest":"n\#(receiver)""#)
+}
