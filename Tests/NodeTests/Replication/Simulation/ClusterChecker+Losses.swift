@@ -33,12 +33,18 @@ extension ClusterChecker {
     var unnoticedRestore: Int?
     var restoreTime: Instant?
     var exemptions: Set<ClusterExemption> = []
-    /// The nodes that have assigned an offset of a surviving record again, in an early write.
-    var expectedConflicts: Set<Int> = []
+    /// What each node had after the last loss.
+    var holdings: [Holdings]
+    /// For each node, the keys of its early writes.
+    var earlyWrites: [Set<Int>]
+    /// The early writes that have assigned an offset of a surviving record again.
+    var expectedConflicts: [(node: Int, key: Int, offset: Int64)] = []
 
     init(keyCount: Int, nodeCount: Int) {
       last = Array(repeating: nil, count: nodeCount)
       replicated = Holdings(keyCount: keyCount, nodeCount: nodeCount)
+      holdings = Array(repeating: replicated, count: nodeCount)
+      earlyWrites = Array(repeating: [], count: nodeCount)
     }
   }
 
@@ -59,6 +65,7 @@ extension ClusterChecker {
     at now: Instant
   ) {
     let surviving = Holdings.shared(byAtLeast: 1, of: after)
+    losses.holdings = after
     losses.replicated = losses.replicated.union(.shared(byAtLeast: 2, of: before))
     if outage == .wipe || outage == .replacement,
       let lost = surviving.missing(from: losses.replicated)
@@ -66,13 +73,7 @@ extension ClusterChecker {
       fail(.replicatedDataSurvives, "the wipe of n\(lostFrom[0].node) removes \(lost)")
     }
     losses.replicated = losses.replicated.intersection(surviving)
-    for node in 0..<nodeCount {
-      losses.last[node] = losses.last[node].map {
-        var loss = $0
-        loss.required = loss.required.intersection(surviving)
-        return loss
-      }
-    }
+    limitRecoveries(to: surviving)
     for (node, time) in lostFrom {
       // A node that falls back into an earlier recovery remembers no more than it did then.
       let earlier = losses.last[node].flatMap { time <= $0.recoveryTime ?? time ? $0 : nil }
@@ -138,15 +139,42 @@ extension ClusterChecker {
   }
 
   /// Records a write to a wiped node that does not know of its loss.
-  mutating func recordEarlyWrite(to key: Int) {
+  mutating func recordEarlyWrite(to key: Int, at node: Int) {
+    losses.earlyWrites[node].insert(key)
     if losses.hazard == nil { losses.hazard = .earlyWrite }
     losses.exemptions.insert(.earlyWrite)
     removePolls(of: key) { _ in true }
   }
 
+  /// Exempts what a wipe of the conflicted nodes removes although the floors do not show it.
+  ///
+  /// After an early write, a floor covers offsets whose earlier records the node does not have. The
+  /// holdings from before all early writes therefore decide whether such a record survives.
+  mutating func discardData(ofConflicted nodes: [Int]) {
+    let before = Holdings.shared(byAtLeast: 1, of: losses.holdings)
+    let others = (0..<nodeCount).filter { !nodes.contains($0) }.map { losses.holdings[$0] }
+    var after = before
+    for (author, keys) in losses.earlyWrites.enumerated() {
+      for key in keys { after.setFloor(of: author, in: key, toHighestOf: others) }
+    }
+    func isDiscarded(_ offset: Int64, of key: Int) -> Bool {
+      before.hasRecord(at: offset, of: key) && !after.hasRecord(at: offset, of: key)
+    }
+    limitRecoveries(to: after)
+    losses.expectedConflicts.removeAll {
+      nodes.contains($0.node) || isDiscarded($0.offset, of: $0.key)
+    }
+    for (value, send) in sends.enumerated() {
+      guard let offset = send.offset, isDiscarded(offset, of: send.key),
+        let loss = losses.last[Int(offset) % nodeCount], send.time < loss.time
+      else { continue }
+      sends[value].mayBeLost = true
+    }
+    for node in nodes { exemptRequests(servedBy: node) }
+  }
+
   /// Exempts the sends and polls that a conflicted node has served since it lost its data.
-  mutating func discardData(ofConflicted node: Int) {
-    losses.expectedConflicts.remove(node)
+  private mutating func exemptRequests(servedBy node: Int) {
     losses.exemptions.insert(.dataOfAConflictedNode)
     guard let time = losses.last[node]?.time else { return }
     for (value, send) in sends.enumerated()
@@ -154,6 +182,17 @@ extension ClusterChecker {
       sends[value].mayBeLost = true
     }
     for key in logs.indices { removePolls(of: key) { $0.node == node && $0.time >= time } }
+  }
+
+  /// Requires no node to recover more than what survives.
+  private mutating func limitRecoveries(to surviving: Holdings) {
+    for node in 0..<nodeCount {
+      losses.last[node] = losses.last[node].map {
+        var loss = $0
+        loss.required = loss.required.intersection(surviving)
+        return loss
+      }
+    }
   }
 
   private mutating func exemptEverything(outside surviving: Holdings) {

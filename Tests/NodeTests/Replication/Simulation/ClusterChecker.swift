@@ -97,7 +97,7 @@ struct ClusterChecker {
     sends[value].offset = offset
     let (assigned, polled) = (logs[key].highestAssigned[node], logs[key].highestPolled)
     if offset <= assigned, losses.hazard == .earlyWrite, isImpaired(node) {
-      losses.expectedConflicts.insert(node)
+      losses.expectedConflicts.append((node, key, offset))
     } else if offset <= assigned || Int(offset) % nodeCount != node {
       failUnlessRestored(
         .offsetsIncrease, "n\(node) assigns \(offset) of k\(key) after \(assigned)")

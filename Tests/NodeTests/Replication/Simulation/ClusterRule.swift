@@ -139,7 +139,11 @@ enum ClusterExemption: CaseIterable {
     case .lossAtAllNodes:
       ["All nodes lose data", "The guarantees then cover only", "Offsets that later polls"]
     case .earlyWrite: ["A client writes to a node that has lost data", "The record may get"]
-    case .dataOfAConflictedNode: ["It may cause a conflict, which voids"]
+    case .dataOfAConflictedNode:
+      [
+        "It may cause a conflict, which voids", "If only nodes that are already in conflict",
+        "That record is lost",
+      ]
     case .disagreementAfterAConflict: ["With three or more nodes, it can leave two members"]
     case .restore:
       [

@@ -111,7 +111,7 @@ extension ClusterSimulation {
   /// Returns whether a client writes to a node, which the manual forbids right after a wipe.
   private func mayWrite(to key: Int, at node: Int) -> Bool {
     guard states[node].wipeCount > 0, states[node].membership == .joining else { return true }
-    if plan.writesToWipedNodes { checker.recordEarlyWrite(to: key) }
+    if plan.writesToWipedNodes { checker.recordEarlyWrite(to: key, at: node) }
     return plan.writesToWipedNodes
   }
 

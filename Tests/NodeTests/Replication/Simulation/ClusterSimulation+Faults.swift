@@ -127,7 +127,7 @@ extension ClusterSimulation {
     }
   }
 
-  private func cause(_ outage: ClusterPlan.Outage, at node: Int) {
+  func cause(_ outage: ClusterPlan.Outage, at node: Int) {
     guard isPossible(outage, at: node) else { return }
     let affected = outage == .powerFailureOfAllNodes ? Array(states.indices) : [node]
     for node in affected where network.isRunning(network.names[node]) {

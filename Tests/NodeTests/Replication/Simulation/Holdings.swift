@@ -43,6 +43,11 @@ struct Holdings: Equatable {
 
   func union(_ other: Holdings) -> Holdings { .shared(byAtLeast: 1, of: [self, other]) }
 
+  mutating func setFloor(of author: Int, in key: Int, toHighestOf all: [Holdings]) {
+    let index = index(key, author)
+    values[index] = all.map { $0.values[index] }.max() ?? 0
+  }
+
   func hasRecord(at offset: Int64, of key: Int) -> Bool {
     let author = Int(offset) % nodeCount
     return values[index(key, author)] > offset - Int64(author)
