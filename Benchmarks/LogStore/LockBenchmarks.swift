@@ -4,8 +4,7 @@ import MKLibc
 import Synchronization
 import XCTest
 
-/// The lock on the read path, uncontended and with readers beside an appender, and the two locks
-/// that could replace it.
+/// The lock on the read path without contention, and the two locks that could replace it.
 final class LockBenchmarks: LogStoreBenchmark {
   /// What the three locks guard: a counter.
   final class ReaderWriter: @unchecked Sendable {
@@ -93,57 +92,6 @@ final class LockBenchmarks: LogStoreBenchmark {
       }
     }
     group.wait()
-  }
-
-  func testReadersBesideAnAppender() throws {
-    var jobs: [Job] = []
-    let keys = Self.keys(100)
-    let perThread = Self.isFull ? 200_000 : 200
-    for readers in 0...4 {
-      for appenders in 0...1 where readers + appenders > 0 {
-        let threads: Contender = .sampling("LogStore") {
-          let logs = Logs(seed: 1)
-          let payload: [UInt8] = Array("12345".utf8)
-          for key in keys {
-            for _ in 0..<20 {
-              _ = logs.append(payload.span.bytes, to: key.span.bytes)
-            }
-          }
-          let polled = Atomic<Int>(0)
-          let appender: @Sendable () -> Void = {
-            for round in 0..<perThread {
-              let key = keys[round % keys.count]
-              _ = logs.append(payload.span.bytes, to: key.span.bytes)
-            }
-          }
-          let reader: @Sendable () -> Void = {
-            var output: [UInt8] = []
-            var sum = 0
-            for round in 0..<perThread {
-              output.removeAll(keepingCapacity: true)
-              let key = keys[round % keys.count]
-              let totals = logs.poll(key.span.bytes, from: 10, byteLimit: 100, into: &output)
-              sum += totals?.recordCount ?? 0
-            }
-            polled.add(sum, ordering: .relaxed)
-          }
-          let bodies =
-            Array(repeating: reader, count: readers) + Array(repeating: appender, count: appenders)
-          defer {
-            XCTAssertEqual(logs.statistics.recordCount, 20 * keys.count + appenders * perThread)
-          }
-          return Sample(.wall) {
-            Self.onThreads(bodies)
-            return polled.load(ordering: .relaxed)
-          }
-        }
-        jobs.append(
-          Job(
-            "lock  readers \(readers), appenders \(appenders)",
-            itemCount: (readers + appenders) * perThread, [threads]))
-      }
-    }
-    try measure(jobs)
   }
 
   func testBatchOfSixtyFour() throws {

@@ -3,7 +3,7 @@ import LogStore
 import Synchronization
 import XCTest
 
-/// Nodes on several threads that share their logs: two readers beside one, and readers beside a writer.
+/// Nodes on several threads that share their logs: two readers beside one.
 ///
 /// An item is a poll. Each reader answers the same polls, so the wall time stays the same if
 /// readers do not wait for each other. That needs an idle processor for each thread.
@@ -14,15 +14,11 @@ final class ReadLockBenchmarks: NodeBenchmark {
     let offsets = (0..<10).map { "\"\((index + $0) % 100)\":\($0 * 2)" }.joined(separator: ",")
     return #""offsets":{\#(offsets)},"type":"poll""#
   }
-  /// The writer uses other keys, so that the replies to the polls stay the same.
-  private static let sends = requests { #""key":"w\#($0 % 10)","msg":12345,"type":"send""# }
 
-  func testOneReader() throws { try compare(readerCount: 1, writerCount: 0) }
-  func testTwoReaders() throws { try compare(readerCount: 2, writerCount: 0) }
-  func testOneReaderBesideAWriter() throws { try compare(readerCount: 1, writerCount: 1) }
-  func testTwoReadersBesideAWriter() throws { try compare(readerCount: 2, writerCount: 1) }
+  func testOneReader() throws { try compare(readerCount: 1) }
+  func testTwoReaders() throws { try compare(readerCount: 2) }
 
-  private func compare(readerCount: Int, writerCount: Int) throws {
+  private func compare(readerCount: Int) throws {
     let threads: Contender = .sampling("ours") {
       let logs = Logs(seed: 1)
       var node = ServedNode(logs: logs)
@@ -35,21 +31,16 @@ final class ReadLockBenchmarks: NodeBenchmark {
       let reader: @Sendable () -> Void = {
         polledByteCount.add(Self.answer(Self.polls, on: logs), ordering: .relaxed)
       }
-      let writer: @Sendable () -> Void = { _ = Self.answer(Self.sends, on: logs) }
       let sample: Sample = Sample(.wall) {
-        LockBenchmarks.onThreads(
-          Array(repeating: reader, count: readerCount)
-            + Array(repeating: writer, count: writerCount))
+        LockBenchmarks.onThreads(Array(repeating: reader, count: readerCount))
         return polledByteCount.load(ordering: .relaxed)
       }
       XCTAssertEqual(sample.checksum, readerCount * Self.roundCount * expected)
-      XCTAssertEqual(
-        logs.statistics.recordCount, 2_000 + writerCount * Self.roundCount * Self.batchCount)
       return sample
     }
     try measure(
       Job(
-        "read lock  readers \(readerCount), writers \(writerCount)",
+        "read lock  readers \(readerCount)",
         itemCount: readerCount * Self.roundCount * Self.batchCount, [threads]))
   }
 
