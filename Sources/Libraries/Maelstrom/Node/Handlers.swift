@@ -42,6 +42,9 @@ final class Handlers {
     table.words.append(word)
   }
 
+  /// The handler of a type; nil if it has none.
+  subscript(type: String) -> Handler? { table.entries.first { $0.type == type }?.handler }
+
   func removeAll() {
     table = Table()
   }

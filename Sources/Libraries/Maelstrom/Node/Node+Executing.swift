@@ -121,6 +121,7 @@ extension Node {
     let node_ids: [String]
   }
 
+  /// Answers the first valid `init`, and then runs the program's handler for it and the actions of `onInit`.
   private func initialize(_ message: Message, _ outbox: inout Outbox, at position: Int) {
     guard linePrefix.isEmpty else {
       // Maelstrom stops reading the output of a node that replies to `init` twice.
@@ -149,6 +150,7 @@ extension Node {
     } else {
       timers.set(.releaseMessages, to: now + NodeOptions.startupDelay.nanoseconds)
     }
+    if let handler: Handler = handlers[message.type] { handle(message.answered, by: handler) }
     let actions = initialActions
     initialActions = []
     for action in actions { perform(action) }

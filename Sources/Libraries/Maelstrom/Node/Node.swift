@@ -22,7 +22,8 @@ import MKPlatform
 /// called `run`. Others can run while a handler awaits a call.
 ///
 /// The node replies to `init` itself, and with error 10 to a type that has no handler. If a handler throws an
-/// `RPCError`, that error is the reply; any other error becomes error 13.
+/// `RPCError`, that error is the reply; any other error becomes error 13. A handler for `init` runs after the
+/// node's own reply and before the actions of `onInit`, and its replies are not sent.
 public actor Node {
   nonisolated let executor: NodeExecutor
   nonisolated let options: NodeOptions

@@ -26,6 +26,11 @@ public struct Message: Sendable {
   /// The time at which the message was read.
   let time: Instant
 
+  /// The same message after the node has replied to it, so that further replies are not sent.
+  var answered: Message {
+    Message(source: source, type: type, body: body, members: members, messageID: nil, time: time)
+  }
+
   /// The value of a member of the body, exactly as it was received, or JSON null if it is missing.
   ///
   /// - Complexity: O(n) in the bytes of the body.
