@@ -23,7 +23,7 @@ extension Node {
     return index
   }
 
-  /// Fires the timers that are due, and runs the jobs enqueued by other threads.
+  /// Runs the jobs that are queued, and fires the timers that are due.
   func fireTimers(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
     executor.runJobs()
@@ -31,6 +31,13 @@ extension Node {
       fire(timer)
       if executor.hasJobs { executor.runJobs() }
     }
+    finishTurn(&state, into: &outbox)
+  }
+
+  /// Runs the jobs that are queued at the end of the input, when timers no longer fire.
+  func runLastJobs(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
+    now = time
+    executor.runJobs()
     finishTurn(&state, into: &outbox)
   }
 

@@ -11,7 +11,8 @@ extension Node {
   /// Runs a node on standard input and output, on the calling thread, until its input ends.
   ///
   /// SIGTERM and SIGINT end the input. The node then handles the messages that it has already read and
-  /// returns; handlers that are still suspended are abandoned.
+  /// returns; handlers that are still suspended are abandoned. If the input ends without a signal, tasks that
+  /// only yield get two seconds to finish.
   ///
   /// - Parameter program: registers the node's handlers and timers; called once, before any input is read.
   /// - Throws: any error that `program` throws; `Failure` if reading or writing fails.
@@ -23,7 +24,8 @@ extension Node {
   /// ends.
   ///
   /// SIGTERM and SIGINT end the input. The node then handles the messages that it has already read and
-  /// returns; handlers that are still suspended are abandoned.
+  /// returns; handlers that are still suspended are abandoned. If the input ends without a signal, tasks that
+  /// only yield get two seconds to finish.
   ///
   /// - Parameters:
   ///   - options: the node's limits and settings.
@@ -49,6 +51,6 @@ extension Node {
     var pipelineOptions = PipelineOptions()
     pipelineOptions.lineByteCountMax = options.lineByteCountMax
     pipelineOptions.isQuiet = options.isQuiet
-    return Pipeline(NodeService(node: self), on: host, pipelineOptions)
+    return Pipeline(NodeService(node: self, on: host), on: host, pipelineOptions)
   }
 }

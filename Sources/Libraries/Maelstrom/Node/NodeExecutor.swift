@@ -2,7 +2,9 @@ import MKPlatform
 import Synchronization
 
 // A job is the part of an asynchronous function between two suspension points. Jobs are queued, and the
-// node's thread runs them one at a time in FIFO order. It drains the queue after each message and each timer.
+// node's thread runs them one at a time in FIFO order, after each message and each timer. A task that keeps
+// yielding never lets the queue become empty, so the thread returns to the pipeline after a number of rounds. The
+// pipeline treats the remaining jobs like a timer that is due.
 //
 // This is both the executor of the node's actor and the preferred executor of its handlers' tasks (SE-0417).
 // Child tasks, nonisolated functions and other actors therefore run here too, never in parallel and in a
@@ -15,6 +17,11 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
     /// Whether jobs are no longer run.
     var isClosed = false
   }
+
+  /// The most rounds of `runJobs`; a round runs the jobs that were queued when it began.
+  ///
+  /// The handlers in the tests and the examples need about 50 at most, so they run as if there were no limit.
+  static var roundCountMax: Int { 256 }
 
   private let state = Mutex(State())
   private let jobCount = Atomic(0)
@@ -43,11 +50,12 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
     jobCount.store(0, ordering: .releasing)
   }
 
-  /// Runs jobs until the queue is empty, including those enqueued meanwhile.
+  /// Runs jobs, including those enqueued meanwhile, until the queue is empty or `roundCountMax` is reached.
   ///
   /// It must be called on the node's thread.
   func runJobs() {
-    while hasJobs {
+    for _ in 0..<Self.roundCountMax {
+      guard hasJobs else { return }
       let jobs = state.withLock { state in
         jobCount.store(0, ordering: .releasing)
         return exchange(&state.jobs, with: [])

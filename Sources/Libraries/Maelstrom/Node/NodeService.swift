@@ -16,10 +16,12 @@ struct NodeService: Service, ~Copyable {
   }
 
   let node: Node
+  private let host: any Host
   private var state: State = State()
 
-  init(node: Node) {
+  init(node: Node, on host: any Host) {
     self.node = node
+    self.host = host
     state.timerDeadline = node.assumeIsolated { $0.timers.nextDeadline }
   }
 
@@ -47,13 +49,28 @@ struct NodeService: Service, ~Copyable {
   }
 
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
-    typealias Isolated = (isolated Node, Instant, inout State, inout Outbox) -> Void
-    typealias Plain = (Node, Instant, inout State, inout Outbox) -> Void
-    let fireTimers: Isolated = { node, now, state, outbox in
+    perform(at: now, into: &outbox) { node, now, state, outbox in
       node.fireTimers(at: now, &state, into: &outbox)
     }
+  }
+
+  /// Lets tasks that are still running finish and reply, unless a signal has asked the node to stop.
+  mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool {
+    guard node.executor.hasJobs, host.stopSignals == nil else { return true }
+    perform(at: now, into: &outbox) { node, now, state, outbox in
+      node.runLastJobs(at: now, &state, into: &outbox)
+    }
+    return !node.executor.hasJobs
+  }
+
+  /// Calls a function that is isolated to the node.
+  private mutating func perform(
+    at now: Instant, into outbox: inout Outbox,
+    _ body: @escaping (isolated Node, Instant, inout State, inout Outbox) -> Void
+  ) {
+    typealias Plain = (Node, Instant, inout State, inout Outbox) -> Void
     node.executor.checkIsolated()
     // SAFETY: as in `execute`.
-    unsafe unsafeBitCast(fireTimers, to: Plain.self)(node, now, &state, &outbox)
+    unsafe unsafeBitCast(body, to: Plain.self)(node, now, &state, &outbox)
   }
 }

@@ -3,7 +3,12 @@ import MKPlatform
 
 /// A node in a simulated network, which runs any `Service` on its own host.
 package final class SimulatedNode {
+  /// The most turns at one instant of virtual time, which advances only while all nodes are idle.
+  private static var turnCountMax: Int { 4_000_000 }
+
   package let host: SimulatedHost
+  /// The executor of a program's node; nil for other services.
+  private let executor: NodeExecutor?
   /// Runs one turn of the worker, and returns false if it was idle.
   private let turn: () -> Bool
   private let end: () -> Void
@@ -20,6 +25,7 @@ package final class SimulatedNode {
   ) {
     var worker = Pipeline(service, on: host, options).soleWorker()
     self.host = host
+    executor = nil
     turn = { worker.turn() == .served }
     end = {}
   }
@@ -36,6 +42,7 @@ package final class SimulatedNode {
       unreadByteCount: { host.unreadByteCount }, wake: {})
     var worker = try node.pipeline(on: host, program).soleWorker()
     self.host = host
+    executor = node.executor
     turn = {
       node.executor.adopt()
       return worker.turn() == .served
@@ -60,9 +67,17 @@ package final class SimulatedNode {
     host.send(bytes)
     var turnCount = 0
     while !isPaused, !isKilled, !isWriting, turn() {
-      turnCount += 1
-      precondition(
-        turnCount < 1_000_000, "a node never becomes idle: a timer keeps firing without delay")
+      // A turn that leaves jobs has run many rounds of them, and each round counts as a turn.
+      let hasJobs: Bool = executor?.hasJobs == true
+      turnCount += hasJobs ? NodeExecutor.roundCountMax : 1
+      guard turnCount < Self.turnCountMax else {
+        let cause: String =
+          hasJobs
+          ? "a task keeps yielding; wait with node.sleep(for:) instead of Task.yield()"
+          : "a timer keeps firing without delay"
+        // Unlike `precondition`, this prints its message in an optimised build too.
+        fatalError("a node never becomes idle, so virtual time cannot advance: \(cause)")
+      }
     }
   }
 
