@@ -4,6 +4,8 @@ import MKPlatform
 struct EntryReader {
   /// The number of entries read so far.
   private(set) var counts = JournalCounts()
+  /// Whether the visitor had records before the replay, so that a rejected record may be no fault of the journal.
+  var isTableReused: Bool = false
 
   /// What is wrong with an entry, and its position in the frame's entries.
   struct Failure: Error, Equatable {
@@ -34,16 +36,19 @@ struct EntryReader {
           reason: "malformed entry of kind \(kind.rawValue)")
       }
       guard isAccepted else {
-        throw Failure(position: position, reason: Self.reason(forRejecting: kind))
+        throw Failure(position: position, reason: reason(forRejecting: kind))
       }
       position = end
     }
   }
 
   /// Explains a visitor's rejection; that of an application-defined entry may only mean an unknown kind.
-  private static func reason(forRejecting kind: JournalEntryKind) -> String {
-    kind.rawValue >= JournalEntryKind.firstOwn
-      ? "\(JournalError.unacceptedEntryReason) of kind \(kind.rawValue)"
+  private func reason(forRejecting kind: JournalEntryKind) -> String {
+    guard kind.rawValue < JournalEntryKind.firstOwn else {
+      return "\(JournalError.unacceptedEntryReason) of kind \(kind.rawValue)"
+    }
+    return isTableReused
+      ? JournalError.nonEmptyTableReason
       : "an entry of kind \(kind.rawValue) contradicts earlier entries"
   }
 

@@ -6,8 +6,9 @@ public enum JournalError: Error, Equatable, Sendable {
   case isHeld(lock: String)
   /// The file cannot be replayed from this position on.
   ///
-  /// Either it is corrupt, or the visitor does not accept an application-defined entry. In the second case
-  /// the file may be intact, so read the reason before you repair it.
+  /// Either it is corrupt, or the visitor does not accept an application-defined entry, or the table was not
+  /// empty before the replay. In the last two cases the file may be intact, so read the reason before you
+  /// repair it.
   case damaged(file: String, position: Int, reason: String)
   /// The file has an unsupported format version.
   case unknownVersion(file: String, version: UInt32)
@@ -44,6 +45,9 @@ extension JournalError: CustomStringConvertible {
   ///
   /// This has no case of its own, because programs switch over the cases exhaustively.
   static let unacceptedEntryReason: String = "the visitor does not accept an application's entry"
+  /// The reason in `damaged` if a table that had records before the replay has rejected a record.
+  static let nonEmptyTableReason: String =
+    "the table was not empty before the replay, and does not accept the record"
 
   /// A description of the error for the operator.
   public var description: String {
@@ -52,7 +56,7 @@ extension JournalError: CustomStringConvertible {
       failure.description
     case .isHeld(let lock): "another process holds \(lock)"
     case .damaged(let file, let position, let reason)
-    where reason.hasPrefix(Self.unacceptedEntryReason):
+    where reason.hasPrefix(Self.unacceptedEntryReason) || reason == Self.nonEmptyTableReason:
       "\(file) cannot be replayed: \(reason) at byte \(position)"
     case .damaged(let file, let position, let reason):
       "\(file) is damaged at byte \(position): \(reason)"

@@ -84,13 +84,14 @@ extension Journal {
   ) throws(JournalError) -> WriteState {
     let names = JournalNames(try systemCall(files.names(in: directory.path)))
     if let error = names.missingFileError(in: directory) { throw error }
+    let isTableReused: Bool = visitor.isTableWithRecords
     var nextFrameNumber: UInt64 = 1
     for number in names.numbers.dropLast() {
       let file = try systemCall(files.open(directory.filePath(number), .reading))
       defer { files.close(file) }
       let scan = JournalScan(
         file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, among: names,
-        by: files, into: &visitor)
+        by: files, into: &visitor, isTableReused: isTableReused)
       try recovery.add(scan)
       nextFrameNumber = scan.report.nextFrameNumber
     }
@@ -104,7 +105,7 @@ extension Journal {
     do throws(JournalError) {
       let scan = JournalScan(
         file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, among: names,
-        by: files, into: &visitor)
+        by: files, into: &visitor, isTableReused: isTableReused)
       try recovery.add(scan)
       try makeDurable(scan, file, directory, files)
       let lastNumber = scan.report.nextFrameNumber - 1

@@ -74,9 +74,12 @@ struct JournalScan {
   /// Reads the intact frames of a file, and passes their entries to `visitor`.
   ///
   /// The file is refused if its header has another `number`, `firstFrameNumber` or `owner`; nil accepts any.
+  ///
+  /// - Parameter isTableReused: the value of `isTableWithRecords` before the first file was read.
   init<Visitor: JournalVisitor & ~Copyable>(
     _ file: OpenFile, number: UInt64, firstFrameNumber: UInt64?, owner: [UInt8]?,
-    among names: JournalNames, by files: any FileLayer, into visitor: inout Visitor
+    among names: JournalNames, by files: any FileLayer, into visitor: inout Visitor,
+    isTableReused: Bool
   ) {
     report = JournalFileReport(path: file.path, number: number)
     do throws(JournalError) {
@@ -84,7 +87,9 @@ struct JournalScan {
       try check(reader.header, firstFrameNumber: firstFrameNumber, owner: owner)
       header = reader.header
       report.byteCount = reader.byteCount
-      try readFrames(&reader, isLast: number == names.numbers.last, into: &visitor)
+      var entries: EntryReader = EntryReader()
+      entries.isTableReused = isTableReused
+      try readFrames(&reader, &entries, isLast: number == names.numbers.last, into: &visitor)
       if let recorded: DurableEnd = names.recordedEnds.last { try check(reaches: recorded) }
     } catch {
       report.state = .refused(error)
@@ -121,14 +126,14 @@ struct JournalScan {
   }
 
   private mutating func readFrames<Visitor: JournalVisitor & ~Copyable>(
-    _ reader: inout FrameReader, isLast: Bool, into visitor: inout Visitor
+    _ reader: inout FrameReader, _ entries: inout EntryReader, isLast: Bool,
+    into visitor: inout Visitor
   ) throws(JournalError) {
     end = reader.position
     durableEnd = end
     report.nextFrameNumber = reader.nextNumber
     // The frame whose end becomes `durableEnd` once a later frame records that it was durable.
     var candidate = (number: reader.nextNumber - 1, end: end)
-    var entries = EntryReader()
     while true {
       switch try reader.next() {
       case .frame(let frame):

@@ -14,6 +14,18 @@ public protocol JournalVisitor: ~Copyable {
   mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool
 }
 
+extension JournalVisitor where Self: ~Copyable {
+  /// Whether this visitor is a `LogTable` that has records.
+  var isTableWithRecords: Bool {
+    guard Self.self == LogTable.self else { return false }
+    // SAFETY: the guard has established that the two types are identical. `as?` cannot cast a noncopyable value.
+    let recordCount: Int = unsafe withUnsafePointer(to: self) { visitor in
+      unsafe UnsafeRawPointer(visitor).assumingMemoryBound(to: LogTable.self).pointee.recordCount
+    }
+    return recordCount > 0
+  }
+}
+
 /// A table accepts records and commits, and rejects all other entries.
 extension LogTable: JournalVisitor {
   /// Appends a record at its offset, or returns false if the log has already reached that offset.
