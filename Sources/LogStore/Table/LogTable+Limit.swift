@@ -25,14 +25,19 @@ extension LogTable {
   // MARK: Keys
 
   /// Returns whether `count` new logs fit within the limit, given the total size of their keys over 8 bytes.
-  package func hasRoom(forLogCount count: Int, longKeyByteCount: Int) -> Bool {
+  ///
+  /// - Parameter reservedByteCount: the memory that must remain free besides.
+  package func hasRoom(
+    forLogCount count: Int, longKeyByteCount: Int, reserving reservedByteCount: Int = 0
+  ) -> Bool {
     let growth: Int =
       logs.growthByteCountMax(appending: count)
       + KeyIndex.peakFootprint(forLogCount: logs.count + count)
       - KeyIndex.peakFootprint(forLogCount: logs.count)
       + arena.growthByteCountMax(appending: longKeyByteCount)
     return count == 0
-      || logs.count + count <= Self.logCountMax && chargedByteCount + growth <= byteCountMax
+      || logs.count + count <= Self.logCountMax
+        && chargedByteCount + growth + reservedByteCount <= byteCountMax
   }
 
   /// Returns true if the keys in a text of this size certainly fit; a cheap test to make before `hasRoom`.
@@ -46,32 +51,47 @@ extension LogTable {
       && logs.count &+ byteCount <= Self.logCountMax
   }
 
-  /// Finds the log of a packed key of up to 8 bytes, or creates it if the limit allows that.
+  /// Finds the log of a packed key of up to 8 bytes, or creates it if it fits together with its first record.
   ///
   /// - Precondition: `byteCount` is in `0...8`, and the remaining bytes of `word` are zero.
   @inlinable
   @inline(__always)
-  package mutating func logIndexWithinLimit(creatingWord word: UInt64, byteCount: Int) -> LogIndex?
-  {
+  package mutating func logIndexWithinLimit(
+    creatingWord word: UInt64, byteCount: Int, forPayload payloadByteCount: Int
+  ) -> LogIndex? {
     precondition(UInt(bitPattern: byteCount) <= 8, "the byte count must be in 0...8")
     return cache.find(word: word, byteCount: byteCount)
-      ?? findAndCacheWithinLimit(word: word, byteCount: byteCount)
+      ?? findAndCacheWithinLimit(word: word, byteCount: byteCount, forPayload: payloadByteCount)
   }
 
   @usableFromInline
   @inline(never)
-  mutating func findAndCacheWithinLimit(word: UInt64, byteCount: Int) -> LogIndex? {
-    guard
-      hasAmpleRoom(forKeysIn: 8) || hasRoom(forLogCount: 1, longKeyByteCount: 0)
-        || indexed(word: word, byteCount: byteCount) != nil
-    else { return nil }
-    return findAndCache(word: word, byteCount: byteCount)
+  mutating func findAndCacheWithinLimit(
+    word: UInt64, byteCount: Int, forPayload payloadByteCount: Int
+  ) -> LogIndex? {
+    var found: LogIndex? = indexed(word: word, byteCount: byteCount)
+    if found == nil, hasRoom(forLogWithPayload: payloadByteCount, longKeyByteCount: 0) {
+      found = makeLog(word: word, byteCount: byteCount)
+    }
+    if let found { cache.insert(found, word: word, byteCount: byteCount) }
+    return found
   }
 
-  /// Finds the log of a key of more than 8 bytes, or creates it if the limit allows that.
-  package mutating func logIndexWithinLimit(creatingLong key: RawSpan) -> LogIndex? {
+  /// Finds the log of a key of more than 8 bytes, or creates it if it fits together with its first record.
+  package mutating func logIndexWithinLimit(
+    creatingLong key: RawSpan, forPayload payloadByteCount: Int
+  ) -> LogIndex? {
     if let log: LogIndex = logIndex(ofLong: key) { return log }
-    return hasRoom(forLogCount: 1, longKeyByteCount: key.byteCount) ? makeLog(long: key) : nil
+    return hasRoom(forLogWithPayload: payloadByteCount, longKeyByteCount: key.byteCount)
+      ? makeLog(long: key) : nil
+  }
+
+  /// Returns whether a new log fits, and `appendWithinLimit` would then accept its first record.
+  private func hasRoom(forLogWithPayload byteCount: Int, longKeyByteCount: Int) -> Bool {
+    let first: Int = Log(keyWord: 0, keyByteCount: 0).growthByteCountMax(forPayload: byteCount)
+    // Ample room for a text that is longer by `first` includes room for that many bytes.
+    return hasAmpleRoom(forKeysIn: 8 + longKeyByteCount + first)
+      || hasRoom(forLogCount: 1, longKeyByteCount: longKeyByteCount, reserving: first)
   }
 
   // MARK: Records
@@ -86,13 +106,7 @@ extension LogTable {
 
   @usableFromInline
   func hasRoom(forPayload byteCount: Int, in log: LogIndex) -> Bool {
-    // 64 bytes cover the offset, the slot and the allocator's overhead.
-    let record: Int = byteCount + 64
-    let capacity: Int = logs[log.index].open.block.byteCount
-    let segment: Int = max(record, Segment.capacity(growingFrom: capacity, for: capacity + record))
-    // A large record seals two segments: the open one and its own.
-    let sealed: Int = logs[log.index].sealed.growthByteCountMax(appending: 2)
-    return chargedByteCount + segment + 16 + sealed <= byteCountMax
+    chargedByteCount + logs[log.index].growthByteCountMax(forPayload: byteCount) <= byteCountMax
   }
 
   // MARK: Committed offsets
@@ -100,5 +114,17 @@ extension LogTable {
   /// Returns whether committing an offset would change the committed offset of a log.
   package func isRaised(byCommitting offset: Offset, of log: LogIndex) -> Bool {
     committedOffset(of: log).map { $0 < offset } ?? true
+  }
+}
+
+extension Log {
+  /// Returns an upper bound for the memory that the next record allocates.
+  fileprivate func growthByteCountMax(forPayload byteCount: Int) -> Int {
+    // 64 bytes cover the offset, the slot and the allocator's overhead.
+    let record: Int = byteCount + 64
+    let capacity: Int = open.block.byteCount
+    let segment: Int = max(record, Segment.capacity(growingFrom: capacity, for: capacity + record))
+    // A large record seals two segments: the open one and its own.
+    return segment + 16 + sealed.growthByteCountMax(appending: 2)
   }
 }

@@ -104,7 +104,7 @@ extension LogTable {
     add(Log(keyWord: arena.append(key), keyByteCount: key.byteCount), hash: hash.hash(key))
   }
 
-  private mutating func makeLog(word: UInt64, byteCount: Int) -> LogIndex {
+  mutating func makeLog(word: UInt64, byteCount: Int) -> LogIndex {
     precondition(
       byteCount == 8 || word >> UInt64(8 * byteCount) == 0, "the word must be zero-padded")
     return add(

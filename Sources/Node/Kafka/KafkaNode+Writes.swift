@@ -51,7 +51,7 @@ extension KafkaNode {
 
   /// Appends a record to the log of a key.
   ///
-  /// - Throws: the reason for a refusal; no record has been added then.
+  /// - Throws: the reason for a refusal; neither a record nor a log has been added then.
   @inline(__always)
   private mutating func append(
     _ payload: RawSpan, to key: Key, in table: inout LogTable, _ context: RequestContext,
@@ -62,7 +62,7 @@ extension KafkaNode {
     {
       return appended
     }
-    guard let log: LogIndex = table.logIndexWithinLimit(creating: key, context),
+    guard let log: LogIndex = table.logIndexWithinLimit(creating: key, for: payload, context),
       let appended: Appended = table.appendWithinLimit(payload, to: log)
     else { throw .memoryLimit }
     if case .journaled = storage {
@@ -148,13 +148,14 @@ extension LogTable {
       : logIndex(creating: context.bytes(of: key))
   }
 
-  /// Returns the log of a key, and creates it if there is none; nil if the memory limit forbids that.
+  /// Returns the log of a key, and creates it if there is none; nil if a new log with this payload does not fit.
   @inline(__always)
   fileprivate mutating func logIndexWithinLimit(
-    creating key: Key, _ context: RequestContext
+    creating key: Key, for payload: RawSpan, _ context: RequestContext
   ) -> LogIndex? {
     key.byteCount <= 8
-      ? logIndexWithinLimit(creatingWord: key.word, byteCount: key.byteCount)
-      : logIndexWithinLimit(creatingLong: context.bytes(of: key))
+      ? logIndexWithinLimit(
+        creatingWord: key.word, byteCount: key.byteCount, forPayload: payload.byteCount)
+      : logIndexWithinLimit(creatingLong: context.bytes(of: key), forPayload: payload.byteCount)
   }
 }

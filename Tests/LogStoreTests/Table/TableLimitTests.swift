@@ -17,12 +17,15 @@ import Testing
       for index in key.indices.prefix(3) { key[index] = .random(in: 0..<32, using: &random) }
       let payload = [UInt8](
         repeating: 1, count: .random(in: 1...payloadByteCountMax, using: &random))
+      let before = (table.logCount, table.chargedByteCount)
       let log =
         key.count <= 8
-        ? table.logIndexWithinLimit(creatingWord: key.bytes.packedWord, byteCount: key.count)
-        : table.logIndexWithinLimit(creatingLong: key.bytes)
+        ? table.logIndexWithinLimit(
+          creatingWord: key.bytes.packedWord, byteCount: key.count, forPayload: payload.count)
+        : table.logIndexWithinLimit(creatingLong: key.bytes, forPayload: payload.count)
       if log.flatMap({ table.appendWithinLimit(payload.bytes, to: $0) }) == nil {
         refusalCount += 1
+        #expect((table.logCount, table.chargedByteCount) == before, "a refusal changes nothing")
       }
       peak = max(peak, table.chargedByteCount, table.statistics.allocatedByteCount)
     }

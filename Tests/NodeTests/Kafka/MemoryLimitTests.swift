@@ -25,6 +25,19 @@ import Testing
     expectSame(node.replies(to: initLine() + "\n" + turns.requests), [initReply] + turns.replies)
   }
 
+  @Test(arguments: [1, 50_000])
+  func aRefusedSendLeavesNoKeyBehind(keyByteCount: Int) {
+    let logs = Options(logByteCountMax: 1_000_000).makeLogs()
+    var node = NodeInProcess(logs: logs)
+    let refused: [Turn] = "abcdefghijlm".map { letter in
+      let key = String(repeating: letter, count: keyByteCount)
+      return .refused(Turn.send(letters(1_100_000), to: key, at: 0).request, code: 11, Self.text)
+    }
+    let turns = refused + [.send(letters(500_000), at: 0)]
+    expectSame(node.replies(to: initLine() + "\n" + turns.requests), [initReply] + turns.replies)
+    #expect(logs.statistics.logCount == 1)
+  }
+
   @Test func aJournalOpensWithinItsOwnLimitAndNotWithinALowerOne() throws {
     let directory = try TemporaryFolder()
     func start(_ limit: Int) throws -> NodeProcess {
