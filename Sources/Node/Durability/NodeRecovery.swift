@@ -16,6 +16,9 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
   /// Why an intact journal cannot be used; nil if it can.
   private(set) var problem: String?
 
+  /// Recorded in place of a boot ID that cannot be read; no later start takes it for its own.
+  private static var unknownBootID: [UInt8] { Array("unknown".utf8) }
+
   init(members: NodeMembers) {
     self.members = members
   }
@@ -58,11 +61,14 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
   }
 
   /// Ends the replay, and returns the entries that must be durable before the node serves.
+  ///
+  /// - Parameter bootID: empty if the system does not report one.
   mutating func finish(syncPolicy: Journal.SyncPolicy, bootID: [UInt8]) -> JournalBatch {
     var batch: JournalBatch = JournalBatch()
     if !hasMembers { batch.add(.members, members.bytes.bytes) }
     guard replica != nil else { return batch }
-    let unsynced: [UInt8] = syncPolicy == .always ? [] : bootID
+    let recordedID: [UInt8] = bootID.isEmpty ? Self.unknownBootID : bootID
+    let unsynced: [UInt8] = syncPolicy == .always ? [] : recordedID
     if unsynced != unsyncedBoot { batch.add(.unsyncedBoot, unsynced.bytes) }
     let isIntact: Bool = unsyncedBoot.isEmpty || unsyncedBoot == bootID
     replica?.finishReplay(isIntact: isIntact, of: table, addingTo: &batch)
@@ -92,7 +98,7 @@ extension JournalEntryKind {
   ///
   /// A node in a cluster must not forget what it has sent to its peers. A kill loses nothing that
   /// was written, but a shutdown or a power failure may lose unsynced data. So a node that finds
-  /// another boot ID starts a recovery. The last such entry counts; an empty one means that
-  /// everything is durable.
+  /// another boot ID starts a recovery, and so does one that cannot compare the two. The last such
+  /// entry counts; an empty one means that everything is durable.
   static var unsyncedBoot: JournalEntryKind { JournalEntryKind(21) }
 }

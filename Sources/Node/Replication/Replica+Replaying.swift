@@ -122,8 +122,8 @@ extension Replica {
     case _ where !isIntact:
       beginRecovery()
       logLines.append(
-        "the machine was restarted while this node had unsynced entries, so it may have lost data; "
-          + Self.recoveryDescription)
+        "this node ended with unsynced entries, and the machine was restarted or its boot ID is "
+          + "unknown, so the node may have lost data; " + Self.recoveryDescription)
     case .recovering:
       beginRecovery()
       logLines.append("this node has not finished its recovery; " + Self.recoveryDescription)

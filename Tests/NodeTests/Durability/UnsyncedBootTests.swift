@@ -91,4 +91,28 @@ import Testing
     try run(sync: "always", killing: true)
     #expect(try bootIDs().last == "")
   }
+
+  /// Opens the journal of one node of two, as at `init`, and returns the node's state.
+  private func start(bootID: String, sync: Journal.SyncPolicy = .never) throws -> Membership? {
+    let names = [Array("n0".utf8), Array("n1".utf8)]
+    var recovery = NodeRecovery(members: NodeMembers(names))
+    recovery.replica = Replica(names: names, own: 0, incarnation: 1, options: ReplicationOptions())
+    let journal = try Journal.open(in: directory.path, owner: "n0", replayingInto: &recovery)
+    var opening = recovery.finish(syncPolicy: sync, bootID: Array(bootID.utf8))
+    try journal.append(&opening)
+    try journal.close()
+    return recovery.replica?.membership
+  }
+
+  @Test(arguments: [("", ""), ("", "a boot"), ("a boot", "")])
+  func anUnknownBootCountsAsAnotherBoot(first: String, second: String) throws {
+    #expect(try start(bootID: first) == .joining)
+    #expect(try start(bootID: second) == .recovering)
+  }
+
+  @Test func withoutABootIDANodeThatHasSyncedEverythingNeedsNoRecovery() throws {
+    for _ in 0..<2 { #expect(try start(bootID: "", sync: .always) == .joining) }
+    try run(sync: "never", killing: false)
+    #expect(try start(bootID: "") == .joining)
+  }
 }
