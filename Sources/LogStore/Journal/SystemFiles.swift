@@ -9,7 +9,19 @@ import MKPlatform
 /// The real file system.
 struct SystemFiles: FileLayer {
   /// The directory in which relative paths begin, so that a later change of the working directory has no effect.
-  var baseDirectory: String? = Paths.resolved(".")
+  ///
+  /// If it is nil, relative paths are passed to the system as they are.
+  var baseDirectory: String? = Self.workingDirectory
+
+  /// The absolute path of the working directory; nil if that path does not lead to it.
+  ///
+  /// The user may be unable to search a directory above it, and a `String` cannot hold a name that is not UTF-8.
+  private static var workingDirectory: String? {
+    guard let path: String = Paths.resolved("."), let named: stat = Paths.status(path),
+      let actual: stat = Paths.status(".")
+    else { return nil }
+    return named.st_dev == actual.st_dev && named.st_ino == actual.st_ino ? path : nil
+  }
 
   /// Returns the path for a system call; error messages show the path as the caller gave it.
   private func absolute(_ path: String) -> String {

@@ -99,7 +99,7 @@ final class NodeProcess {
   }
 
   /// The path of the node's executable, which is next to the test bundle.
-  private static var path: String {
+  static var path: String {
     let executable = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe"))
     return URL(fileURLWithPath: executable ?? "").deletingLastPathComponent()
       .appendingPathComponent("maelstrom-kafka").path
