@@ -21,6 +21,7 @@ do throws(UsageError) {
 ///
 /// - Returns: the exit status.
 func serve(_ options: Options) -> Int32 {
+  Heap.useSingleArena()
   let host = ProcessHost(name: "maelstrom-kafka")
   // Without the signal, a write beyond `ulimit -f` fails and is reported like any other.
   if options.journal != nil { signal(SIGXFSZ, SIG_IGN) }

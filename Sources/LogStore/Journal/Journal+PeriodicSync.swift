@@ -11,7 +11,7 @@ extension Journal {
     let before = SignalMask.change(SIG_BLOCK, nil)
     defer { SignalMask.restore(before) }
     do throws(SystemError) {
-      try SystemThread.start { [weak self] in
+      try SystemThread.start(stackByteCount: SystemThread.smallStackByteCount) { [weak self] in
         while timer.waitUntilSyncIsDue(), (try? self?.makeDurable()) != nil {}
       }.detach()
     } catch {

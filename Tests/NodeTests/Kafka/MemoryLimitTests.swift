@@ -66,6 +66,22 @@ import Testing
     try node.end()
   }
 
+  /// The node has a thread for syncs and, after the first large read, a second worker.
+  @Test func largeStacksDoNotTakeTheMemoryOfTheLogs() throws {
+    let directory = try TemporaryFolder()
+    let node = try NodeProcess(
+      ["--quiet", "--data-dir", directory.path, "--sync", "0.1"],
+      limit: "-v 262144 && ulimit -s 81920"
+    ).initialized()
+    let send = Turn.send(letters(1_000_000), at: 0).requestLine()
+    let count = try (0..<200).first { _ in
+      try node.write(send)
+      return try node.readLine().contains(Self.text)
+    }
+    #expect(count ?? 0 > 60)
+    try node.end()
+  }
+
   @Test func aSoftDataLimitOfZeroIsIgnored() throws {
     let node = try NodeProcess(["--quiet"], limit: "-S -d 0").initialized()
     try node.expect(.sendAndPoll(letters(1_000_000)))

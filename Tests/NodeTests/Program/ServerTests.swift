@@ -1,4 +1,5 @@
 import Foundation
+import MKPlatform
 import TestSupport
 import Testing
 
@@ -81,6 +82,17 @@ import Testing
     for _ in 0..<28 { try node.expect("bad\n" + poll.requestLine(), [poll.replyLine()]) }
     _ = node.readErrors()
     #expect(try node.end().contains("28 more problems were not printed"))
+  }
+
+  /// Both workers get such lines.
+  @Test func theStackOfEachThreadSufficesForTheDeepestPayload() throws {
+    let node = try NodeProcess(["--quiet", "--threads", "2"]).initialized()
+    let payloads = [("[", "]"), (#"{"a":"#, "}")].map { opening, closing in
+      String(repeating: opening, count: 1_022) + "1" + String(repeating: closing, count: 1_022)
+    }
+    try node.expect((0..<400).map { .send(payloads[$0 % 2], at: $0) })
+    #expect(try node.threadCount() == min(2, System.availableProcessorCount))
+    try node.end()
   }
 
   @Test func emptyInputProducesNoOutput() throws {

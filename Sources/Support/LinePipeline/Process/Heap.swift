@@ -5,17 +5,17 @@ import Synchronization
 ///
 /// The kernel commits each page on first touch, at the cost of a page fault. Huge pages of 2 MiB instead of 4
 /// KiB make these faults 512 times less frequent.
-enum Heap {
+package enum Heap {
   /// The end of the heap when it was last checked.
   private static let end = Atomic<UInt>(0)
 
   /// The minimum growth of the heap; only pages that are touched use memory.
   private static let stepByteCount: Int32 = 32 << 20
 
-  /// Makes all threads allocate from the main thread's arena.
+  /// Makes all threads allocate from the main thread's arena; call it before the first thread is started.
   ///
-  /// Any other arena grows by one page, and one system call, at a time.
-  static func useSingleArena() {
+  /// Any other arena reserves 64 MiB of address space, and grows by one page, and one system call, at a time.
+  package static func useSingleArena() {
     System.setHeap(.countMax, to: 1)
   }
 

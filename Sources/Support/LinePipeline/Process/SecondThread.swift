@@ -11,11 +11,12 @@ enum SecondThread {
   ///
   /// - Returns: whether the thread was started.
   static func start(_ body: @escaping @Sendable () -> Void) -> Bool {
-    Heap.useSingleArena()
     // Only the first thread handles the signals that end the input; the new one inherits them as blocked.
     let before = SignalMask.change(SIG_BLOCK, Signals.ending)
     defer { SignalMask.restore(before) }
-    guard let started = try? SystemThread.start(body) else { return false }
+    guard
+      let started = try? SystemThread.start(stackByteCount: SystemThread.smallStackByteCount, body)
+    else { return false }
     thread.store(started.word, ordering: .releasing)
     return true
   }

@@ -1,3 +1,5 @@
+import MKLibc
+
 /// A thread of this process.
 ///
 /// It is one word wide, so that an atomic variable can hold it and a signal handler can use it.
@@ -9,16 +11,29 @@ package struct SystemThread: Equatable, Sendable {
 
   package static var current: SystemThread { SystemThread(word: System.currentThread) }
 
+  /// A stack size for threads whose code does not recurse, such as those of a node.
+  ///
+  /// The default is `ulimit -s`, all of which counts against a limit on the address space.
+  package static var smallStackByteCount: Int { 1 << 20 }
+
   /// Starts a thread that runs `body` once and ends.
   ///
   /// The thread inherits the caller's signal mask.
   ///
+  /// - Parameter stackByteCount: the size of the thread's stack; nil for the system's default.
   /// - Throws: `SystemError` if the thread cannot be created.
-  package static func start(_ body: @escaping () -> Void) throws(SystemError) -> SystemThread {
+  package static func start(
+    stackByteCount: Int? = nil, _ body: @escaping () -> Void
+  ) throws(SystemError) -> SystemThread {
+    var attributes: pthread_attr_t = pthread_attr_t()
+    // SAFETY: `attributes` is initialised here, and lives through all calls that use it.
+    unsafe pthread_attr_init(&attributes)
+    defer { unsafe pthread_attr_destroy(&attributes) }
+    if let stackByteCount { unsafe pthread_attr_setstacksize(&attributes, stackByteCount) }
     // SAFETY: the reference that is retained here is released by the thread, or below if it fails
     // to start.
     let work = unsafe Unmanaged.passRetained(Work(body)).toOpaque()
-    let (thread, error) = unsafe System.startThread(work, Work.run)
+    let (thread, error) = unsafe System.startThread(&attributes, work, Work.run)
     guard error == 0 else {
       unsafe Unmanaged<Work>.fromOpaque(work).release()
       throw SystemError(call: "pthread_create", number: error)

@@ -92,12 +92,12 @@
     ///
     /// - Returns: the thread as a word, and the error number of pthread_create(3).
     static func startThread(
-      _ argument: UnsafeMutableRawPointer,
+      _ attributes: UnsafePointer<pthread_attr_t>, _ argument: UnsafeMutableRawPointer,
       _ body: ThreadBody
     ) -> (thread: UInt, error: Int32) {
       var thread: pthread_t?
       // SAFETY: `thread` lives through the call, and only `body` uses `argument`.
-      let error = unsafe pthread_create(&thread, nil, body, argument)
+      let error = unsafe pthread_create(&thread, attributes, body, argument)
       return (UInt(bitPattern: thread), error)
     }
     static var currentThread: UInt { unsafe UInt(bitPattern: pthread_self()) }
