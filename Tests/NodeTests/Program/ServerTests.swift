@@ -84,6 +84,27 @@ import Testing
     #expect(try node.end().contains("28 more problems were not printed"))
   }
 
+  @Test func aLongLineDoesNotBlockTheNodeOnAnAlmostFullStandardError() throws {
+    let node = try NodeProcess(["--stats", "1"])
+    #expect(eventually { !node.readErrors().isEmpty })
+    // One line of statistics is then longer than the pipe.
+    _ = try node.initialized(peers: (1..<500).map { "n\($0)" })
+    #expect(try eventually { try node.unreadErrorByteCount() > 50_000 })
+    try node.write(poll.requestLine())
+    while try node.readLine() != poll.replyLine() {}
+    // The truncated line is ended before the next one begins.
+    var lines: [Substring] = []
+    var text = ""
+    #expect(
+      try eventually {
+        while node.isReadable(within: 0) { _ = try node.readLine() }
+        text += node.readErrors()
+        lines = text.split(separator: "\n").dropLast()
+        return lines.contains { $0.contains("n499") }
+      })
+    #expect(lines.allSatisfy { $0.ranges(of: "maelstrom-kafka: ").count == 1 })
+  }
+
   /// Both workers get such lines.
   @Test func theStackOfEachThreadSufficesForTheDeepestPayload() throws {
     let node = try NodeProcess(["--quiet", "--threads", "2"]).initialized()

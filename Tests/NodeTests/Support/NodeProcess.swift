@@ -280,6 +280,9 @@ final class NodeProcess {
     return bytes.text
   }
 
+  /// The number of bytes that the node has written to stderr, and that have not been read.
+  func unreadErrorByteCount() throws -> Int { Int(try #require(System.unreadByteCount(errors))) }
+
   /// Fills the node's stderr pipe, as another writer could, so that further writes would block.
   func fillErrors() {
     let shared = Foundation.open("/proc/\(id)/fd/2", O_WRONLY | O_NONBLOCK | O_CLOEXEC)

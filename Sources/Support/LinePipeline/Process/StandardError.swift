@@ -1,17 +1,39 @@
 import MKLibc
 import MKPlatform
+import Synchronization
 
 /// Standard error, which Maelstrom saves as the node's log.
 package enum StandardError {
+  /// How long a line that has been begun waits for room, so that an active reader receives all of it.
+  private static var continuationMilliseconds: Int32 { 100 }
+
+  /// Whether the output ends within a line.
+  ///
+  /// The lock is held while a line is written, so that no other thread uses the room that a poll has reported.
+  private static let isWithinLine: Mutex<Bool> = Mutex(false)
+
   /// Writes a line, unless that would block.
   ///
-  /// The line may contain names of nodes and files, so its control characters are escaped.
+  /// A long line is truncated if the reader stops within it. The line may contain names of nodes and files, so
+  /// its control characters are escaped.
   ///
   /// - Returns: whether the whole line was written.
   @discardableResult
   package static func write(_ line: String) -> Bool {
-    guard Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: 0) else { return false }
-    let bytes = Array("\(PrintableText.of(line))\n".utf8)
-    return (try? Descriptor.writeSome(bytes.bytes, to: STDERR_FILENO)) == bytes.count
+    isWithinLine.withLock { isWithinLine in
+      guard Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: 0) else { return false }
+      let text: String = "\(isWithinLine ? "\n" : "")\(PrintableText.of(line))\n"
+      var rest: ArraySlice<UInt8> = Array(text.utf8)[...]
+      repeat {
+        // A poll promises room for only this many bytes.
+        let part: ArraySlice<UInt8> = rest.prefix(System.readyPipeByteCount)
+        guard let count: Int = try? Descriptor.writeSome(part.bytes, to: STDERR_FILENO), count > 0
+        else { return false }
+        isWithinLine = part.prefix(count).last != LineFeed.byte
+        rest = rest.dropFirst(count)
+        if rest.isEmpty { return true }
+      } while Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: continuationMilliseconds)
+      return false
+    }
   }
 }
