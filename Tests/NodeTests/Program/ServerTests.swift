@@ -105,6 +105,21 @@ import Testing
     #expect(lines.allSatisfy { $0.ranges(of: "maelstrom-kafka: ").count == 1 })
   }
 
+  /// The last read before the failure ends within a line.
+  @Test func theRestOfALineIsNotReportedAfterAStorageFailure() throws {
+    let folder = try TemporaryFolder()
+    let node = try NodeProcess(["--data-dir", folder.path + "/absent"])
+    try node.write(initLine() + "\n" + poll.requestLine().prefix(40))
+    let errors = try node.expectExit(1)
+    #expect(errors.contains("No such file or directory") && !errors.contains("dropped"))
+  }
+
+  @Test func aTruncatedLastLineOfTheInputIsReported() throws {
+    let node = try NodeProcess().initialized()
+    try node.write(String(poll.requestLine().prefix(40)))
+    #expect(try node.end().contains("dropped a line that is not JSON"))
+  }
+
   /// Both workers get such lines.
   @Test func theStackOfEachThreadSufficesForTheDeepestPayload() throws {
     let node = try NodeProcess(["--quiet", "--threads", "2"]).initialized()

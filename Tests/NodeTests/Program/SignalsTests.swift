@@ -123,7 +123,8 @@ import Testing
       node.send(SIGTERM)
       let replies = try node.readLines()
       #expect(replies == (text == initLine() ? [initReply] : []))
-      try node.expectExit(0)
+      let errors = try node.expectExit(0)
+      #expect(!errors.contains("dropped"))
     }
   }
 

@@ -110,12 +110,25 @@ package struct Worker: ~Copyable {
         return .served
       }
     case .ended, .failed:
+      if hasCutOffLastLine { input.removeLines() }
       processAlone()
       writeLastLines()
       return .ended(endPipeline(after: outcome))
     }
     processAlone()
     return .served
+  }
+
+  /// Whether the node itself has ended the input, after a signal or a failure, in the middle of a message.
+  ///
+  /// The sender is not at fault then, so the line is not reported. At the end of the input, the framer holds only
+  /// the line without a line feed, which may still be a complete message.
+  private var hasCutOffLastLine: Bool {
+    guard host.stopSignals != nil || stages.writing.use(with: ticket, { $0.end != nil }) else {
+      return false
+    }
+    var scanner: JSONScanner = JSONScanner(input.text.extracting(first: input.completeByteCount))
+    return (try? scanner.value()) == nil
   }
 
   /// Answers the block without leaving any stage.
