@@ -6,8 +6,8 @@ extension Replica {
   /// What the operator of a conflicted node needs to know.
   static var conflictDescription: String {
     "this node has lost data and assigned offsets twice, so it refuses all requests; if all other "
-      + "nodes still have their data, stop it, move its data directory aside and start it again; "
-      + "it then recovers, but loses all records and commits that no other node has"
+      + "nodes still have their data, stop it, move its directory out of the data directory and "
+      + "start it again; it then recovers, but loses all records and commits that no other node has"
   }
 
   /// Processes the `conflict` of a message, if it has one.

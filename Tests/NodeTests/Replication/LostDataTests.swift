@@ -38,6 +38,9 @@ import Testing
         state.errors.last?.contains("assigned offsets twice") == true
           && state.errors.contains { $0.hasPrefix("conflict with n") })
     }
+    #expect(
+      cluster.states[1].errors.last?.contains("move its directory out of the data directory")
+        == true)
     #expect(cluster.deliver(milliseconds: 10_000).isEmpty)
   }
 
