@@ -35,8 +35,8 @@ extension ClusterChecker {
     var exemptions: Set<ClusterExemption> = []
     /// What each node had after the last loss.
     var holdings: [Holdings]
-    /// For each node, the keys of its early writes.
-    var earlyWrites: [Set<Int>]
+    /// For each node, the keys of the early sends that it has not refused.
+    var earlySends: [Set<Int>]
     /// The early writes that have assigned an offset of a surviving record again.
     var expectedConflicts: [(node: Int, key: Int, offset: Int64)] = []
 
@@ -44,7 +44,7 @@ extension ClusterChecker {
       last = Array(repeating: nil, count: nodeCount)
       replicated = Holdings(keyCount: keyCount, nodeCount: nodeCount)
       holdings = Array(repeating: replicated, count: nodeCount)
-      earlyWrites = Array(repeating: [], count: nodeCount)
+      earlySends = Array(repeating: [], count: nodeCount)
     }
   }
 
@@ -139,8 +139,7 @@ extension ClusterChecker {
   }
 
   /// Records a write to a wiped node that does not know of its loss.
-  mutating func recordEarlyWrite(to key: Int, at node: Int) {
-    losses.earlyWrites[node].insert(key)
+  mutating func recordEarlyWrite(to key: Int) {
     if losses.hazard == nil { losses.hazard = .earlyWrite }
     losses.exemptions.insert(.earlyWrite)
     removePolls(of: key) { _ in true }
@@ -148,13 +147,13 @@ extension ClusterChecker {
 
   /// Exempts what a wipe of the conflicted nodes removes although the floors do not show it.
   ///
-  /// After an early write, a floor covers offsets whose earlier records the node does not have. The
-  /// holdings from before all early writes therefore decide whether such a record survives.
+  /// After an early send, a floor covers offsets whose earlier records the node does not have. The
+  /// holdings from before all early sends therefore decide whether such a record survives.
   mutating func discardData(ofConflicted nodes: [Int]) {
     let before = Holdings.shared(byAtLeast: 1, of: losses.holdings)
     let others = (0..<nodeCount).filter { !nodes.contains($0) }.map { losses.holdings[$0] }
     var after = before
-    for (author, keys) in losses.earlyWrites.enumerated() {
+    for (author, keys) in losses.earlySends.enumerated() {
       for key in keys { after.setFloor(of: author, in: key, toHighestOf: others) }
     }
     func isDiscarded(_ offset: Int64, of key: Int) -> Bool {

@@ -72,8 +72,11 @@ extension ClusterSimulation {
     let letters = String(decoding: [UInt8](repeating: 0x78, count: padding), as: UTF8.self)
     let payload = "\"\(value) \(letters)\""
     let wasRecovering = states[node].membership == .recovering
-    guard let reply = try ask(node, #""key":\#(keys[key].json),"msg":\#(payload),"type":"send""#)
-    else { return }
+    let isEarly = isJoiningAfterAWipe(node)
+    let reply = try ask(node, #""key":\#(keys[key].json),"msg":\#(payload),"type":"send""#)
+    // A node that crashes before its reply may have assigned an offset too.
+    if isEarly, reply?.error == nil { checker.losses.earlySends[node].insert(key) }
+    guard let reply else { return }
     guard let offset = reply.offset else { return checker.sends[value].isRefused = true }
     if wasRecovering { checker.fail(.recoveringNodesRefuseSends, "n\(node) accepts a send") }
     checker.recordAcknowledgement(of: value, at: offset, by: node)
@@ -110,9 +113,13 @@ extension ClusterSimulation {
 
   /// Returns whether a client writes to a node, which the manual forbids right after a wipe.
   private func mayWrite(to key: Int, at node: Int) -> Bool {
-    guard states[node].wipeCount > 0, states[node].membership == .joining else { return true }
-    if plan.writesToWipedNodes { checker.recordEarlyWrite(to: key, at: node) }
+    guard isJoiningAfterAWipe(node) else { return true }
+    if plan.writesToWipedNodes { checker.recordEarlyWrite(to: key) }
     return plan.writesToWipedNodes
+  }
+
+  private func isJoiningAfterAWipe(_ node: Int) -> Bool {
+    states[node].wipeCount > 0 && states[node].membership == .joining
   }
 
   /// Passes a request to a node, and returns the reply; nil if the node crashes meanwhile.

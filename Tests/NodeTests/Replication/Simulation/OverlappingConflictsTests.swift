@@ -32,6 +32,21 @@ import Testing
     #expect(checker.losses.expectedConflicts.map(\.node) == [0])
   }
 
+  @Test func aRefusedSendExcusesNoRecord() throws {
+    var plan = ClusterPlan(
+      nodeCount: 2, keyCount: 2, outages: [.wipeOutOfTurn], writesToWipedNodes: true,
+      duration: .zero)
+    plan.options.lineByteCountMax = 3_000
+    let simulation = try ClusterSimulation(plan, seed: 1)
+    simulation.network.blockLink(between: "n0", and: "n1")
+    simulation.cause(.wipeOutOfTurn, at: 0)
+    simulation.network.run(for: .seconds(2))
+    try simulation.send(to: 0, at: 0)
+    try simulation.send(to: 1, at: 0, paddingMax: 1 << 20)
+    try #require(simulation.checker.sends.map(\.isRefused) == [false, true])
+    #expect(simulation.checker.losses.earlySends == [[0], []])
+  }
+
   /// Connects all nodes after the four sends, resolves the conflicts, and checks the cluster.
   private func run(recordOfN0Reaches peers: [String]) throws -> ClusterSimulation {
     let simulation = try prepare(recordOfN0Reaches: peers)
