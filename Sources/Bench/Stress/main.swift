@@ -10,6 +10,8 @@ if CommandLine.arguments.dropFirst() == [Watchdog.argument] {
 }
 // If the parent ignores SIGCHLD, the exit status of every child would be lost; see wait(2).
 signal(SIGCHLD, SIG_DFL)
+// A write beyond `ulimit -f` then fails like any other, on whichever thread writes a spool.
+SignalMask.change(SIG_BLOCK, [SIGXFSZ])
 OpenDescriptors.closeInheritedOnExec()
 OutOfMemory.listen()
 let status: Int32 = StressCommand.run()

@@ -11,6 +11,9 @@ package enum Interrupt {
   /// The number of interrupts that terminates the bench at once.
   private static let fatalCount = 3
 
+  /// The signals that count as interrupts.
+  static let signals: [Int32] = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
+
   private static let requestCount = Atomic(0)
 
   /// The number of interrupts so far.
@@ -19,7 +22,6 @@ package enum Interrupt {
   package static func listen() {
     // Static properties are initialised on first use, which must not happen in the handler.
     _ = count
-    let signals = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
     for signal in signals {
       // SAFETY: each value outlives the calls that use it. The handler is compared as an integer, because
       // SIG_IGN is the integer 1.

@@ -1,4 +1,3 @@
-import Dispatch
 import MKChecking
 import MKPlatform
 
@@ -16,9 +15,7 @@ package final class Spool: RecordedLines {
 
   /// Accessed on the `writer` queue, and elsewhere only while that queue is idle.
   private let file: SpoolFile
-  private let writer = DispatchQueue(label: "spool")
-  /// Signalled when the block that is not being filled has been written.
-  private let isSpareFree = DispatchSemaphore(value: 1)
+  private let writer: SerialQueue = SerialQueue()
   // The spool owns both blocks until `deinit`, except while the writer has one of them.
   private var block = UnsafeMutableRawBufferPointer.allocate(
     byteCount: blockByteCount, alignment: 64)
@@ -43,7 +40,7 @@ package final class Spool: RecordedLines {
   }
 
   deinit {
-    writer.sync {}
+    writer.wait()
     // SAFETY: the writer has finished, so no other thread uses the blocks.
     unsafe block.deallocate()
     unsafe spare.deallocate()
@@ -85,27 +82,26 @@ package final class Spool: RecordedLines {
 
   /// Waits for the spare block, swaps the two, and hands the filled one to the writer.
   private func swapBlocks() {
-    isSpareFree.wait()
-    // SAFETY: only the writer uses the file and the filled block until it signals; the swap hands the block
-    // over.
+    writer.wait()
+    // SAFETY: only the writer uses the file and the filled block until the next `wait`; the swap hands the
+    // block over.
     nonisolated(unsafe) let file = file
     let filled = unsafe block[..<pendingByteCount]
     nonisolated(unsafe) let full = unsafe UnsafeRawBufferPointer(rebasing: filled)
     unsafe swap(&block, &spare)
     pendingByteCount = 0
-    writer.async { [isSpareFree] in
-      unsafe file.write(full.bytes)
-      isSpareFree.signal()
-    }
+    writer.submit { unsafe file.write(full.bytes) }
   }
 
   /// Preserves the file if the bench crashes, under a name that contains `label`.
   func preserveOnCrash(as label: String) { file.preserveOnCrash(as: label) }
 
-  /// Flushes the buffered bytes, and waits until they are written.
+  /// Writes the buffered bytes on the calling thread, so that a short run needs no other.
   func flush() {
-    if pendingByteCount > 0 { swapBlocks() }
-    writer.sync {}
+    writer.wait()
+    // SAFETY: the writer is idle, and the first `pendingByteCount` bytes of the block are initialised.
+    unsafe file.write(UnsafeRawBufferPointer(rebasing: block[..<pendingByteCount]).bytes)
+    pendingByteCount = 0
   }
 
   // MARK: Reading

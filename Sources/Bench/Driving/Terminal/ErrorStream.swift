@@ -1,4 +1,3 @@
-import Dispatch
 import MKExplaining
 import MKLibc
 import MKPlatform
@@ -13,19 +12,19 @@ package enum ErrorStream {
   /// The maximum number of queued bytes of node output.
   private static let queuedByteCountMax = 1 << 20
 
-  private static let writer = DispatchQueue(label: "standard error")
+  private static let writer: SerialQueue = SerialQueue()
   private static let queuedByteCount = Atomic(0)
   private static let droppedLineCount = Atomic(0)
 
   /// Writes the bench's own text, with all control characters but line feeds escaped.
   package static func write(_ text: String) {
-    writer.async { put(PrintableText.ofLines(text)) }
+    writer.submit { put(PrintableText.ofLines(text)) }
   }
 
   /// Replaces the terminal's current line.
   static func replaceLine(with text: String) {
     // CR moves to the start of the line; CSI K clears what a longer line left behind.
-    writer.async { put("\r\(PrintableText.of(text))\u{1B}[K") }
+    writer.submit { put("\r\(PrintableText.of(text))\u{1B}[K") }
   }
 
   /// Writes a message from the bench, which may be followed by lines from a node.
@@ -51,7 +50,7 @@ package enum ErrorStream {
       return
     }
     queuedByteCount.wrappingAdd(byteCount, ordering: .relaxed)
-    writer.async {
+    writer.submit {
       put(line)
       queuedByteCount.wrappingSubtract(byteCount, ordering: .relaxed)
       let dropped = droppedLineCount.exchange(0, ordering: .relaxed)
@@ -60,7 +59,7 @@ package enum ErrorStream {
   }
 
   /// Waits until everything has been written.
-  package static func flush() { writer.sync {} }
+  package static func flush() { writer.wait() }
 
   /// Runs on `writer` only.
   private static func put(_ text: String) {
