@@ -25,8 +25,14 @@ final class TrialPool {
   }
 
   /// The limits on the trials that run at once, and on their nodes.
-  private static let trialCountMax: Int = 48
+  private static let trialCountMax: Int = min(
+    48, ((MemoryLimit.addressSpaceByteCount ?? .max) - programByteCount) / trialByteCount)
   private static let nodeCountMax: Int = 250
+  /// The address space for the bench with its libraries, and for the stack and the buffers of each trial.
+  ///
+  /// A trial reserves about 21 MiB, most of which it never touches. The rest is for its history.
+  private static let programByteCount: Int = 96 << 20
+  private static let trialByteCount: Int = 32 << 20
   /// The processor time that each processor may owe to nodes that are starting.
   private static let startingSecondsMax: Double = 0.25
   /// How long to sleep between two looks at the running trials.
