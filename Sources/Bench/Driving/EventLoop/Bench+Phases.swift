@@ -53,7 +53,7 @@ extension Bench {
     let nanoseconds: UInt64 =
       expectedNanoseconds + 2 * load.workload.description.replyTimeoutNanoseconds
     phaseLimit = PhaseLimit(
-      name: name, nanoseconds: min(nanoseconds + Self.phaseMarginNanoseconds, phaseNanosecondsMax),
+      name: name, nanoseconds: fixedPhaseNanoseconds ?? nanoseconds + Self.phaseMarginNanoseconds,
       start: timeoutClock.elapsed)
   }
 

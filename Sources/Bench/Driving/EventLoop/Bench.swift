@@ -12,8 +12,8 @@ import MKPlatform
 package struct Bench: ~Copyable {
   /// How long the final phase may start new polls; Maelstrom has the same limit.
   package var finalPhaseNanoseconds: UInt64 = 10_000_000_000
-  /// An upper bound on the wall-clock limit of any phase, for tests.
-  var phaseNanosecondsMax: UInt64 = .max
+  /// The wall-clock limit of every phase, if a test replaces the usual ones.
+  var fixedPhaseNanoseconds: UInt64?
   private let passByAddress = PassByAddress()
   let options: Options
   let program: String

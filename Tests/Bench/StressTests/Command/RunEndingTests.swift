@@ -53,25 +53,35 @@ import Testing
       !result.output.isEmpty && result.output.contains("early-message") == isEarly, "\(result)")
   }
 
-  @Test func aNodeInARetryLoopIsReportedAndTheRunEnds() throws {
-    let request = #"{"src":"n0","dest":"lin-kv","body":{"type":"read","key":1,"msg_id":1}}"#
-    let result = try stress(
-      "-w echo --count 1 --concurrency 1",
-      script:
-        "\(Self.start)\nread line; yes '\(request)'")
-    #expect(result.status == 1 && result.output.contains("few answers to clients: n0 sent"))
-    #expect(result.output.contains("the latest to lin-kv, and answered 0 requests"))
-  }
-
-  @Test func aPhaseEndsAtItsWallClockLimit() throws {
+  /// Runs one operation against a node that is a shell script, with a wall-clock limit for each phase.
+  private func judgeEcho(script: String, phaseNanoseconds: UInt64) throws -> RunJudgement {
     var options = Options()
     (options.workload, options.isQuiet, options.operationCount) = (.echo, true, 1)
     options.program = "/bin/sh"
-    options.programArguments = ["-c", "\(Self.start)\nsleep 100"]
+    options.programArguments = ["-c", "\(Self.start)\n\(script)"]
     var bench = try Bench(options, options.makeWorkload(seed: 1), program: "/bin/sh", seed: 1)
-    bench.phaseNanosecondsMax = 1
+    bench.fixedPhaseNanoseconds = phaseNanoseconds
     try bench.run()
-    let judgement = RunJudgement(of: bench.result, bench.record)
+    return RunJudgement(of: bench.result, bench.record)
+  }
+
+  /// The request must time out in spite of the flood.
+  ///
+  /// A slow machine would reach the usual limit of 30 s first.
+  @Test func aNodeInARetryLoopIsReportedAndTheRunEnds() throws {
+    let request = #"{"src":"n0","dest":"lin-kv","body":{"type":"read","key":1,"msg_id":1}}"#
+    let judgement = try judgeEcho(
+      script: "read line; yes '\(request)'", phaseNanoseconds: 1_200_000_000_000)
+    let result: Comment = "\(judgement.verdict): \(judgement.reasons) \(judgement.warnings)"
+    #expect(judgement.verdict == .invalid && judgement.result.expiredPhase == nil, result)
+    #expect(judgement.result.figures.timeoutCount == 1, result)
+    let warning = try #require(judgement.warnings.first, result)
+    #expect(warning.contains("few answers to clients: n0 sent"), result)
+    #expect(warning.contains("the latest to lin-kv, and answered 0 requests"), result)
+  }
+
+  @Test func aPhaseEndsAtItsWallClockLimit() throws {
+    let judgement = try judgeEcho(script: "sleep 100", phaseNanoseconds: 1)
     #expect(judgement.verdict == .unknown && judgement.result.figures.timeoutCount == 0)
     #expect(judgement.reasons.last?.contains("of the load was stopped at its limit") == true)
   }
