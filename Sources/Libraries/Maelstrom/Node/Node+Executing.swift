@@ -14,9 +14,10 @@ extension Node {
     now = clock()
     let room: Int = Outbox.byteCountMax - outbox.lines.count
     var index: Int = index
+    var mayRunJobs: Bool = true
     repeat {
       dispatch(batch.messages[index], of: lines, &state, &outbox)
-      if executor.hasJobs { executor.runJobs() }
+      if mayRunJobs, executor.hasJobs { mayRunJobs = executor.runJobs() }
       index += 1
     } while index < batch.count && output.lines.count < room
     finishTurn(&state, into: &outbox)
@@ -26,10 +27,10 @@ extension Node {
   /// Runs the jobs that are queued, and fires the timers that are due.
   func fireTimers(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
-    executor.runJobs()
+    var mayRunJobs: Bool = executor.runJobs()
     while let timer = timers.popDue(at: time) {
       fire(timer)
-      if executor.hasJobs { executor.runJobs() }
+      if mayRunJobs, executor.hasJobs { mayRunJobs = executor.runJobs() }
     }
     finishTurn(&state, into: &outbox)
   }

@@ -3,8 +3,9 @@ import Synchronization
 
 // A job is the part of an asynchronous function between two suspension points. Jobs are queued, and the
 // node's thread runs them one at a time in FIFO order, after each message and each timer. A task that keeps
-// yielding never lets the queue become empty, so the thread returns to the pipeline after a number of rounds. The
-// pipeline treats the remaining jobs like a timer that is due.
+// yielding never lets the queue become empty, so the thread stops after a number of rounds. It then handles the
+// rest of its messages or timers without running jobs, and returns to the pipeline, which treats the remaining
+// jobs like a timer that is due.
 //
 // This is both the executor of the node's actor and the preferred executor of its handlers' tasks (SE-0417).
 // Child tasks, nonisolated functions and other actors therefore run here too, never in parallel and in a
@@ -53,9 +54,12 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
   /// Runs jobs, including those enqueued meanwhile, until the queue is empty or `roundCountMax` is reached.
   ///
   /// It must be called on the node's thread.
-  func runJobs() {
+  ///
+  /// - Returns: whether the queue has become empty within the limit.
+  @discardableResult
+  func runJobs() -> Bool {
     for _ in 0..<Self.roundCountMax {
-      guard hasJobs else { return }
+      guard hasJobs else { return true }
       let jobs = state.withLock { state in
         jobCount.store(0, ordering: .releasing)
         return exchange(&state.jobs, with: [])
@@ -66,6 +70,7 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
           isolatedTo: asUnownedSerialExecutor(), taskExecutor: asUnownedTaskExecutor())
       }
     }
+    return false
   }
 
   // MARK: SerialExecutor, TaskExecutor

@@ -37,6 +37,14 @@ import Testing
     #expect(output.count == 1 && output[0].contains("woken"), "\(output)")
   }
 
+  /// If each message were followed by all rounds, the first tasks would give up before `wake`.
+  @Test func manyYieldingTasksDoNotDelayEachMessageOfABatch() throws {
+    let types = Array(repeating: "wait", count: 200) + ["wake"]
+    let transcript = try Transcript(NodeOptions(), Self.program)
+    let output = transcript.line(types.map(Self.line).joined(separator: "\n"))
+    #expect(output.count == 200 && output.allSatisfy { $0.contains("woken") })
+  }
+
   @Test func aTaskThatStillYieldsAtTheEndOfTheInputCanReply() throws {
     let transcript = try Transcript(NodeOptions(), Self.program)
     transcript.simulated.host.send("\(Self.line("wait"))\n".utf8)
