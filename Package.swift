@@ -44,9 +44,10 @@ package.targets += [
 
 package.targets += [
   .target(
-    name: "FastJSONCoding", dependencies: ["FastJSON"], path: "Sources/Libraries/FastJSONCoding"),
+    name: "FastJSONCoding", dependencies: ["FastJSON", "MKLibc"],
+    path: "Sources/Libraries/FastJSONCoding"),
   .target(
-    name: "FastJSONFoundation", dependencies: ["FastJSON", "FastJSONCoding"],
+    name: "FastJSONFoundation", dependencies: ["FastJSON", "FastJSONCoding", "MKLibc"],
     path: "Sources/Libraries/FastJSONFoundation"),
   .target(
     name: "Maelstrom",

@@ -1,6 +1,6 @@
 @_exported import FastJSON
 @_exported import FastJSONCoding
-import Synchronization
+import MKLibc
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials
@@ -29,7 +29,7 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   ///
   /// Foundation locks for each option that is read, which would dominate the time for a short document. This lock is
   /// taken by each call and after each change. Foundation's is taken while it is held, never the other way round.
-  private let cache: Mutex<Configuration?> = Mutex(nil)
+  private let cache: PlainMutex<Configuration?> = PlainMutex(nil)
 
   private struct Configuration {
     static let defaults: Configuration = Configuration(JSONDecoder())

@@ -1,5 +1,5 @@
 import FastJSONCoding
-import Synchronization
+import MKLibc
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials
@@ -21,7 +21,7 @@ import Synchronization
 /// unless `sortedKeys` is set, and errors have other descriptions.
 open class FastFoundationEncoder: JSONEncoder, @unchecked Sendable {
   /// The translated options, which are cached and locked as in `FastFoundationDecoder`.
-  private let cache: Mutex<FastJSONEncoder?> = Mutex(nil)
+  private let cache: PlainMutex<FastJSONEncoder?> = PlainMutex(nil)
   private static let defaults: FastJSONEncoder = FastJSONEncoder(JSONEncoder())
 
   /// Creates an encoder with Foundation's default options.

@@ -27,6 +27,8 @@ public struct JournalBatch: ~Copyable {
   /// Adds a record with its key and offset.
   ///
   /// - Precondition: the batch stays within `byteCountMax` bytes.
+  /// - Precondition: the records of each key reach the journal in the order of their offsets. This is not
+  ///   checked, but a `LogTable` refuses the replay otherwise.
   /// - Complexity: O(n) in the bytes of key and payload; amortised, since the memory may grow.
   public mutating func addRecord(_ payload: RawSpan, to key: RawSpan, at offset: Offset) {
     let body = openEntry(

@@ -1,4 +1,4 @@
-// This file contains all of the journal's system calls.
+// The system calls through which a journal is opened, read and written.
 //
 // SAFETY, for all paths: Swift passes a string to C as a null-terminated buffer that is valid
 // during the call, and none of these calls retains the pointer.
