@@ -76,7 +76,8 @@ struct KafkaService: Service, ~Copyable {
   }
 
   mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool {
-    node.emitLastMessages(at: now, into: &outbox)
+    outbox.isExpendable = true
+    return node.emitLastMessages(at: now, into: &outbox)
   }
 
   mutating func end() -> ServiceFailure? {

@@ -14,10 +14,9 @@ extension Node {
     now = clock()
     let room: Int = Outbox.byteCountMax - outbox.lines.count
     var index: Int = index
-    var mayRunJobs: Bool = true
     repeat {
       dispatch(batch.messages[index], of: lines, &state, &outbox)
-      if mayRunJobs, executor.hasJobs { mayRunJobs = executor.runJobs() }
+      if executor.hasJobs { state.jobLimiter.runJobs(of: executor, clock: clock) }
       index += 1
     } while index < batch.count && output.lines.count < room
     finishTurn(&state, into: &outbox)
@@ -27,24 +26,25 @@ extension Node {
   /// Runs the jobs that are queued, and fires the timers that are due.
   func fireTimers(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
-    var mayRunJobs: Bool = executor.runJobs()
+    state.jobLimiter.runJobs(of: executor, clock: clock)
     while let timer = timers.popDue(at: time) {
       fire(timer)
-      if mayRunJobs, executor.hasJobs { mayRunJobs = executor.runJobs() }
+      if executor.hasJobs { state.jobLimiter.runJobs(of: executor, clock: clock) }
     }
     finishTurn(&state, into: &outbox)
   }
 
-  /// Runs the jobs that are queued at the end of the input, when timers no longer fire.
+  /// Runs a slice of jobs at the end of the input, when timers no longer fire.
   func runLastJobs(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
-    executor.runJobs()
+    executor.runSlice()
     finishTurn(&state, into: &outbox)
   }
 
   private func finishTurn(_ state: inout NodeService.State, into outbox: inout Outbox) {
     output.move(into: &outbox, at: now)
     state.timerDeadline = timers.nextDeadline
+    state.jobLimiter.endBatch()
   }
 
   // MARK: One message

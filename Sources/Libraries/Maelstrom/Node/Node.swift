@@ -19,11 +19,13 @@ import MKPlatform
 ///     }
 ///
 /// Handlers, timers and replies to calls are processed one at a time, in arrival order, on the thread that
-/// called `run`. Others can run while a handler awaits a call.
+/// called `run`. Others can run while a handler waits for a reply or a timer, and beside a task that has run for
+/// about a second, or been suspended tens of thousands of times, without such a wait.
 ///
 /// The node replies to `init` itself, and with error 10 to a type that has no handler. If a handler throws an
-/// `RPCError`, that error is the reply; any other error becomes error 13. A handler for `init` runs after the
-/// node's own reply and before the actions of `onInit`, and its replies are not sent.
+/// `RPCError`, that error is the reply; any other error becomes error 13. A handler for `init` starts after the
+/// node's own reply and before the actions of `onInit`, and its replies are not sent. If it suspends, those actions
+/// and other handlers can run in the meantime.
 public actor Node {
   nonisolated let executor: NodeExecutor
   nonisolated let options: NodeOptions
@@ -169,6 +171,9 @@ public actor Node {
   }
 
   /// Writes a line to standard error, which Maelstrom saves as the node's log.
+  ///
+  /// The node does not wait for a full pipe or socket. There, a line may be dropped, and one of more than 4,096
+  /// bytes may be truncated, or mixed with the lines of other processes. A file or a terminal gets one write.
   public func writeLog(_ line: String) {
     output.logLines.append(line)
   }

@@ -1,11 +1,10 @@
+import MKLibc
 import MKPlatform
 import Synchronization
 
 // A job is the part of an asynchronous function between two suspension points. Jobs are queued, and the
-// node's thread runs them one at a time in FIFO order, after each message and each timer. A task that keeps
-// yielding never lets the queue become empty, so the thread stops after a number of rounds. It then handles the
-// rest of its messages or timers without running jobs, and returns to the pipeline, which treats the remaining
-// jobs like a timer that is due.
+// node's thread runs them one at a time in FIFO order, after each message and each timer. `JobLimiter` decides
+// when it stops before the queue is empty.
 //
 // This is both the executor of the node's actor and the preferred executor of its handlers' tasks (SE-0417).
 // Child tasks, nonisolated functions and other actors therefore run here too, never in parallel and in a
@@ -19,12 +18,12 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
     var isClosed = false
   }
 
-  /// The most rounds of `runJobs`; a round runs the jobs that were queued when it began.
+  /// The number of rounds in a slice; a round runs the jobs that were queued when it began.
   ///
-  /// The handlers in the tests and the examples need about 50 at most, so they run as if there were no limit.
-  static var roundCountMax: Int { 256 }
+  /// A call of an actor takes two rounds, and a yield three.
+  static var sliceRoundCount: Int { 256 }
 
-  private let state = Mutex(State())
+  private let state = PlainMutex(State())
   private let jobCount = Atomic(0)
   /// The identifier of the node's thread; 0 until a thread adopts the executor.
   private let thread = Atomic<UInt>(0)
@@ -51,14 +50,14 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
     jobCount.store(0, ordering: .releasing)
   }
 
-  /// Runs jobs, including those enqueued meanwhile, until the queue is empty or `roundCountMax` is reached.
+  /// Runs jobs, including those enqueued meanwhile, until the queue is empty or `sliceRoundCount` is reached.
   ///
   /// It must be called on the node's thread.
   ///
-  /// - Returns: whether the queue has become empty within the limit.
+  /// - Returns: whether the queue is empty.
   @discardableResult
-  func runJobs() -> Bool {
-    for _ in 0..<Self.roundCountMax {
+  func runSlice() -> Bool {
+    for _ in 0..<Self.sliceRoundCount {
       guard hasJobs else { return true }
       let jobs = state.withLock { state in
         jobCount.store(0, ordering: .releasing)
@@ -70,7 +69,7 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
           isolatedTo: asUnownedSerialExecutor(), taskExecutor: asUnownedTaskExecutor())
       }
     }
-    return false
+    return !hasJobs
   }
 
   // MARK: SerialExecutor, TaskExecutor

@@ -13,11 +13,17 @@ struct NodeService: Service, ~Copyable {
     var body: [UInt8] = []
     /// When the node's next timer is due, as of the last call.
     var timerDeadline: Instant?
+    var jobLimiter: JobLimiter = JobLimiter()
   }
+
+  /// How long tasks may run after the end of the input; the time that the output takes does not count.
+  private static var lastJobsNanosecondsMax: UInt64 { 2_000_000_000 }
 
   let node: Node
   private let host: any Host
   private var state: State = State()
+  /// How long tasks have run since the end of the input.
+  private var lastJobsNanoseconds: UInt64 = 0
 
   init(node: Node, on host: any Host) {
     self.node = node
@@ -55,12 +61,19 @@ struct NodeService: Service, ~Copyable {
   }
 
   /// Lets tasks that are still running finish and reply, unless a signal has asked the node to stop.
+  ///
+  /// The lines are not expendable, because they include replies.
   mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool {
-    guard node.executor.hasJobs, host.stopSignals == nil else { return true }
+    guard node.executor.hasJobs else { return true }
+    guard host.stopSignals == nil, lastJobsNanoseconds < Self.lastJobsNanosecondsMax else {
+      outbox.logLines.append("the input has ended, so a task that is still running was abandoned")
+      return true
+    }
     perform(at: now, into: &outbox) { node, now, state, outbox in
       node.runLastJobs(at: now, &state, into: &outbox)
     }
-    return !node.executor.hasJobs
+    lastJobsNanoseconds += host.now.since(now)
+    return false
   }
 
   /// Calls a function that is isolated to the node.

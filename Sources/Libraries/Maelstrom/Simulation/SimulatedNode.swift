@@ -67,13 +67,13 @@ package final class SimulatedNode {
     host.send(bytes)
     var turnCount = 0
     while !isPaused, !isKilled, !isWriting, turn() {
-      // A turn that leaves jobs has run many rounds of them, and each round counts as a turn.
+      // A turn that leaves jobs has run at least a slice of them, and each of its rounds counts as a turn.
       let hasJobs: Bool = executor?.hasJobs == true
-      turnCount += hasJobs ? NodeExecutor.roundCountMax : 1
+      turnCount += hasJobs ? NodeExecutor.sliceRoundCount : 1
       guard turnCount < Self.turnCountMax else {
         let cause: String =
           hasJobs
-          ? "a task keeps yielding; wait with node.sleep(for:) instead of Task.yield()"
+          ? "a task never waits, but keeps yielding or calling actors; let it wait with node.sleep(for:)"
           : "a timer keeps firing without delay"
         // Unlike `precondition`, this prints its message in an optimised build too.
         fatalError("a node never becomes idle, so virtual time cannot advance: \(cause)")

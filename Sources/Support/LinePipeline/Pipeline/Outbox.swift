@@ -21,7 +21,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   @usableFromInline package var lines = JSONEmitter(capacity: 2 * byteCountMax)
   /// Parts of the messages that are not copied into `lines`.
   @usableFromInline package var borrowed = BorrowedBytes()
-  /// Whether the lines that timers have emitted are only for other nodes, so that `StopDeadline` applies.
+  /// Whether the lines of timers, or the last lines, are only for other nodes, so that `StopDeadline` applies.
   package var isExpendable: Bool = false
   /// Log messages for the operator.
   package var logLines: [String] = [] { didSet { updateHasOnlyLines() } }

@@ -34,10 +34,10 @@ package protocol Service: ~Copyable, SendableMetatype {
   /// Fires the timers that are due at `now`.
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox)
 
-  /// Emits the last messages to other nodes; called after the last message is executed.
+  /// Emits the service's last lines; called after the last message is executed.
   ///
-  /// - Returns: whether that was all. Otherwise the outbox is written, and the call is repeated until the
-  ///   `StopDeadline` has passed.
+  /// - Returns: whether that was all. Otherwise the outbox is written, and the call is repeated while the output
+  ///   works. If the outbox is expendable, it is repeated only until the `StopDeadline` has passed.
   mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool
 
   /// Releases the service's resources; called once, after the last reply is written.

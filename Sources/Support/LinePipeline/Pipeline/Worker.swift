@@ -124,9 +124,7 @@ package struct Worker: ~Copyable {
   /// The sender is not at fault then, so the line is not reported. At the end of the input, the framer holds only
   /// the line without a line feed, which may still be a complete message.
   private var hasCutOffLastLine: Bool {
-    guard host.stopSignals != nil || stages.writing.use(with: ticket, { $0.end != nil }) else {
-      return false
-    }
+    guard host.stopSignals != nil || !isOutputWorking else { return false }
     var scanner: JSONScanner = JSONScanner(input.text.extracting(first: input.completeByteCount))
     return (try? scanner.value()) == nil
   }
@@ -207,18 +205,19 @@ package struct Worker: ~Copyable {
     outbox.errors.removeAll()
   }
 
-  /// Writes what the service emits at the end of the input, until the stop deadline.
+  /// Writes what the service emits at the end of the input; expendable lines only until the stop deadline.
   private mutating func writeLastLines() {
     stopDeadline.start(at: host.now)
-    var isDone: Bool
-    repeat {
+    while true {
       startReplyDeadline()
       let now: Instant = host.now
-      isDone = service.emitLastLines(now, &outbox)
+      let isDone: Bool = service.emitLastLines(now, &outbox)
+      let isExpendable: Bool = outbox.isExpendable
       if outbox.lines.count > 0 { needsPersisting = true }
-      writeExpendableLines(emittedAt: now)
+      if isExpendable { writeExpendableLines(emittedAt: now) }
       flush()
-    } while !isDone && mayWriteToOtherNodes
+      guard !isDone, isExpendable ? mayWriteToOtherNodes : isOutputWorking else { return }
+    }
   }
 
   /// Persists the pending writes and writes the lines one by one, but begins none after the stop deadline.
@@ -244,9 +243,9 @@ package struct Worker: ~Copyable {
   }
 
   /// Whether the output works and the stop deadline has not passed.
-  private var mayWriteToOtherNodes: Bool {
-    !stopDeadline.hasPassed(on: host) && stages.writing.use(with: ticket) { $0.end == nil }
-  }
+  private var mayWriteToOtherNodes: Bool { !stopDeadline.hasPassed(on: host) && isOutputWorking }
+
+  private var isOutputWorking: Bool { stages.writing.use(with: ticket) { $0.end == nil } }
 
   /// Persists the pending writes and writes the replies; after a failure it ends the pipeline instead.
   @inline(never)

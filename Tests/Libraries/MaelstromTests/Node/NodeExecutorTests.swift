@@ -42,7 +42,7 @@ import Testing
     #expect(wakeCount.load(ordering: .relaxed) > 0)
     #expect(executor.hasJobs)
     executor.adopt()
-    executor.runJobs()
+    executor.runSlice()
     await task.value
     #expect(runCount.load(ordering: .relaxed) == 1)
     #expect(!executor.hasJobs)

@@ -5,14 +5,16 @@ import TestSupport
 
 /// A node on a simulated host, line by line.
 final class Transcript {
-  let clock = SimulatedClock()
+  let clock: SimulatedClock
   let simulated: SimulatedNode
 
   /// A node of the name n0, one of three, that has got `init` and a first message by default.
   init(
     _ options: NodeOptions = NodeOptions(), isInitialized: Bool = true,
+    clock: SimulatedClock = SimulatedClock(),
     _ program: @Sendable (isolated Node) throws -> Void
   ) throws {
+    self.clock = clock
     simulated = try SimulatedNode(options, on: clock, seed: 1, program)
     guard isInitialized else { return }
     initialize()

@@ -17,7 +17,7 @@ import Testing
   private static func program(_ node: isolated Node) {
     var isReady = false
     node.on("wait") { _ in
-      for _ in 0..<10_000 where !isReady { await Task.yield() }
+      for _ in 0..<300_000 where !isReady { await Task.yield() }
       return .reply(isReady ? "woken" : "gave_up")
     }
     node.on("wake") { _ in
@@ -73,11 +73,14 @@ import Testing
   }
 
   @Test func aSignalOrTheEndOfTheInputEndsTheNode() async {
-    await #expect(processExitsWith: .success) {
+    let signalled = await #expect(processExitsWith: .success, observing: [\.standardErrorContent]) {
       try YieldingTaskTests.runForever(endingBySignal: true)
     }
-    await #expect(processExitsWith: .success) {
+    let ended = await #expect(processExitsWith: .success, observing: [\.standardErrorContent]) {
       try YieldingTaskTests.runForever(endingBySignal: false)
+    }
+    for result in [signalled, ended] {
+      #expect(result?.standardErrorContent.lines.count { $0.contains("abandoned") } == 1)
     }
   }
 
@@ -88,6 +91,6 @@ import Testing
       }
     }
     let errors = String(decoding: result?.standardErrorContent ?? [], as: UTF8.self)
-    #expect(errors.contains("a task keeps yielding"))
+    #expect(errors.contains("a task never waits"))
   }
 }
