@@ -14,8 +14,8 @@ package enum StandardError {
 
   /// Writes a line, unless that would block.
   ///
-  /// A long line is truncated if the reader stops within it. The line may contain names of nodes and files, so
-  /// its control characters are escaped.
+  /// On a pipe or a socket, a long line is truncated if the reader stops within it. The line may contain names of
+  /// nodes and files, so its control characters are escaped.
   ///
   /// - Returns: whether the whole line was written.
   @discardableResult
@@ -24,9 +24,9 @@ package enum StandardError {
       guard Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: 0) else { return false }
       let text: String = "\(isWithinLine ? "\n" : "")\(PrintableText.of(line))\n"
       var rest: ArraySlice<UInt8> = Array(text.utf8)[...]
+      let partByteCount: Int = partByteCount(forLineOf: rest.count)
       repeat {
-        // A poll promises room for only this many bytes.
-        let part: ArraySlice<UInt8> = rest.prefix(System.readyPipeByteCount)
+        let part: ArraySlice<UInt8> = rest.prefix(partByteCount)
         guard let count: Int = try? Descriptor.writeSome(part.bytes, to: STDERR_FILENO), count > 0
         else { return false }
         isWithinLine = part.prefix(count).last != LineFeed.byte
@@ -35,5 +35,16 @@ package enum StandardError {
       } while Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: continuationMilliseconds)
       return false
     }
+  }
+
+  /// The most bytes of a line that one write may take.
+  ///
+  /// A poll of a pipe or a socket promises room for only `readyPipeByteCount` bytes. A file or a terminal gets the
+  /// whole line in one write, so that no line of another process can come between its parts.
+  private static func partByteCount(forLineOf byteCount: Int) -> Int {
+    guard byteCount > System.readyPipeByteCount,
+      Descriptor.isPipe(STDERR_FILENO) || Descriptor.isSocket(STDERR_FILENO)
+    else { return byteCount }
+    return System.readyPipeByteCount
   }
 }
