@@ -170,6 +170,16 @@ import Testing
       try problem(path).contains("cannot create the directory \(path)/n0: Permission denied"))
   }
 
+  /// The tunable reserves thread-local storage, as a C library with large thread-local variables does.
+  @Test func thePeriodicSyncStartsIfThreadLocalDataExceedsItsStack() throws {
+    let node = try NodeProcess(
+      ["--data-dir", directory.path, "--sync", "0.1"],
+      environment: ["GLIBC_TUNABLES": "glibc.rtld.optional_static_tls=\(2 << 20)"])
+    try node.initialized().expect([.send("1", at: 0)])
+    #expect(try node.threadCount() == 2)
+    try node.end()
+  }
+
   @Test func aDirectoryThatAnotherProcessHasLockedIsReported() throws {
     let node = try start()
     #expect(

@@ -54,15 +54,17 @@ final class NodeProcess {
   ///
   /// - Parameter limit: the arguments of the shell's `ulimit`, such as `-f 50`, if any.
   /// - Parameter isAsOnMacOS: whether the node runs under `MacOSImitation`.
+  /// - Parameter environment: further variables for the node.
   init(
     _ arguments: [String] = [], input: End = .pipe, output: End = .pipe, errors: End = .pipe,
     inheriting inheritance: Inheritance = Inheritance(), limit: String? = nil,
-    workingDirectory: String? = nil, isAsOnMacOS: Bool = false
+    workingDirectory: String? = nil, isAsOnMacOS: Bool = false, environment: [String: String] = [:]
   ) throws {
-    let variables = try isAsOnMacOS ? MacOSImitation.environment.map { "\($0)=\($1)" } : []
+    let imitation = try isAsOnMacOS ? MacOSImitation.environment : [:]
+    let variables = [imitation, environment].joined().map { "\($0)=\($1)" }
     let entering = workingDirectory.map { ["/bin/sh", "-c", #"cd "$0" && exec "$@""#, $0] } ?? []
     let command =
-      entering + (isAsOnMacOS ? ["/usr/bin/env"] + variables : [])
+      entering + (variables.isEmpty ? [] : ["/usr/bin/env"] + variables)
       + (limit.map {
         ["/bin/sh", "-c", "ulimit \($0) && exec \"$0\" \"$@\"", Self.path]
       } ?? [Self.path])

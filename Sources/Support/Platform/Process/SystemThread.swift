@@ -20,7 +20,8 @@ package struct SystemThread: Equatable, Sendable {
   ///
   /// The thread inherits the caller's signal mask.
   ///
-  /// - Parameter stackByteCount: the size of the thread's stack; nil for the system's default.
+  /// - Parameter stackByteCount: the size of the thread's stack; nil for the system's default, which is
+  ///   also used if the system refuses this size.
   /// - Throws: `SystemError` if the thread cannot be created.
   package static func start(
     stackByteCount: Int? = nil, _ body: @escaping () -> Void
@@ -36,6 +37,8 @@ package struct SystemThread: Equatable, Sendable {
     let (thread, error) = unsafe System.startThread(&attributes, work, Work.run)
     guard error == 0 else {
       unsafe Unmanaged<Work>.fromOpaque(work).release()
+      // glibc takes the program's thread-local data out of the stack, and refuses a stack that is too small for it.
+      if error == EINVAL, stackByteCount != nil { return try start(body) }
       throw SystemError(call: "pthread_create", number: error)
     }
     return SystemThread(word: thread)
