@@ -29,6 +29,7 @@ final class ContentionBenchmarks: LogStoreBenchmark {
   func testPollsBesideAppends() {
     let loads = [
       Load(readerCount: 1, writerCount: 1, pollByteCount: 200),
+      Load(readerCount: 1, writerCount: 4, pollByteCount: 200),
       Load(readerCount: 8, writerCount: 1, pollByteCount: 1 << 16),
       Load(readerCount: 4, writerCount: 4, pollByteCount: 1 << 16),
     ]

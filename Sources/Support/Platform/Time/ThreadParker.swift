@@ -45,7 +45,8 @@ package struct ThreadParker: ~Copyable, @unchecked Sendable {
     // SAFETY: the mutex and the condition live as long as this value.
     unsafe pthread_mutex_lock(mutex)
     isWoken.store(true, ordering: .relaxed)
-    unsafe pthread_cond_signal(condition)
     unsafe pthread_mutex_unlock(mutex)
+    // A thread that was woken under the mutex would have to wait for it at once.
+    unsafe pthread_cond_signal(condition)
   }
 }
