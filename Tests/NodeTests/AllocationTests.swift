@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import MKNode
@@ -20,9 +21,9 @@ import Testing
   static func smallestGrowth(_ body: () -> Void) throws -> Int {
     var smallest = Int.max
     for _ in 0..<5 {
-      let before = try Heap.settledByteCount()
+      let before = try HeapStatistics.settledByteCount()
       body()
-      smallest = min(smallest, abs(try Heap.allocatedByteCount() - before))
+      smallest = min(smallest, abs(try HeapStatistics.allocatedByteCount() - before))
     }
     return smallest
   }
@@ -51,9 +52,9 @@ import Testing
 
   @Test func heapAccountingSeesLiveAllocations() async {
     await #expect(processExitsWith: .success) {
-      let before = try Heap.settledByteCount()
+      let before = try HeapStatistics.settledByteCount()
       let kept = (0..<1_000).map { _ in [UInt8](repeating: 1, count: 500) }
-      let growth = try Heap.allocatedByteCount() - before
+      let growth = try HeapStatistics.allocatedByteCount() - before
       withExtendedLifetime(kept) {
         #expect(growth >= 500_000 && growth < 600_000)
       }

@@ -79,6 +79,40 @@ extension JSONScanner {
     return String(decoding: decoded, as: UTF8.self)
   }
 
+  /// Returns whether `text(of:)` would return the UTF-8 bytes of `other` for a validated string of `bytes`.
+  ///
+  /// It allocates nothing, and stops at the first difference, as a search among many names requires.
+  package static func text(of string: JSONString, of bytes: RawSpan, equals other: RawSpan) -> Bool
+  {
+    let scanner: JSONScanner = JSONScanner(bytes)
+    let otherBounds: WordBounds = WordBounds(byteCount: other.byteCount)
+    let end: Int = string.slice.end
+    var index: Int = string.slice.start
+    var position: Int = 0
+    while index < end {
+      // Each step compares up to eight plain bytes, or one escape.
+      var word: UInt64 = bytes.word(at: index, within: scanner.bounds)
+      var count: Int = Swift.min(
+        Word.firstSetLane(Word.equal(to: ASCII.backslash, in: word)), end &- index)
+      if count > 0 {
+        index &+= count
+      } else if Word.beginsUnicodeEscape(word) {
+        let escape: UnicodeEscape = scanner.unicodeEscape(
+          word, at: index, before: end, replacingLoneSurrogates: true)
+        (word, count) = (escape.word, escape.count)
+        index &+= escape.readCount
+      } else {
+        (word, count) = (UInt64(EscapeLetter.byte(of: UInt8(truncatingIfNeeded: word &>> 8))), 1)
+        index &+= 2
+      }
+      guard count <= other.byteCount &- position,
+        (word ^ other.word(at: position, within: otherBounds)) & Word.mask(count) == 0
+      else { return false }
+      position &+= count
+    }
+    return position == other.byteCount
+  }
+
   private func decode(
     _ string: JSONString, into output: inout [UInt8], replacingLoneSurrogates: Bool
   ) {

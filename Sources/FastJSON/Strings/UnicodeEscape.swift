@@ -60,7 +60,7 @@ extension JSONScanner {
   ///
   /// - Parameter word: the input's word at `index`.
   @inline(__always)
-  private func unicodeEscape(
+  func unicodeEscape(
     _ word: UInt64, at index: Int, before end: Int, replacingLoneSurrogates: Bool
   ) -> UnicodeEscape {
     let unit = Word.hexadecimal(word &>> 16)

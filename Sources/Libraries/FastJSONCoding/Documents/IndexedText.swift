@@ -1,24 +1,32 @@
 // The storage of an `OwnedJSON`.
 //
-// The index links each value only to the next one, so a small container is walked. A large one gets a table, by
-// position or by name, at the first access that needs it.
+// The index links each value only to the next one, so a small container is walked. A large one gets a table of
+// positions at the first access by position. A large object gets a table of names only after several look-ups,
+// because programs often read a few members of each of many rows.
 
 import FastJSON
-import Synchronization
+import MKLibc
 
 /// A validated document and its index.
 final class IndexedText: Sendable {
   let text: TextBytes
   let entries: UniqueBuffer<IndexEntry>
-  /// The entries of the values in large containers, by the entry of the container.
-  ///
-  /// Any reader takes this lock, or the next, to find or build a table, and takes no other meanwhile.
-  private let positions: Mutex<[UInt32: [UInt32]]> = Mutex([:])
-  /// The entries of the values in large objects, by the entry of the object and the name.
-  private let names: Mutex<[UInt32: [ExactName: UInt32]]> = Mutex([:])
+  /// Any reader takes this lock to find or build a table, and takes no other meanwhile.
+  private let tables: PlainMutex<Tables> = PlainMutex(Tables())
+
+  /// What is known about large containers, by the entry of the container.
+  private struct Tables {
+    /// The entries of the values.
+    var positions: [UInt32: [UInt32]] = [:]
+    var names: [UInt32: NameTable] = [:]
+    /// How often an object has been searched linearly.
+    var searchCounts: [UInt32: UInt8] = [:]
+  }
 
   /// The number of values up to which a container is walked.
   private static var smallCountMax: Int { 32 }
+  /// How often a larger object is searched linearly, as in the decoder.
+  private static var searchCountMax: UInt8 { 4 }
 
   init(_ text: TextBytes) throws(JSONError) {
     // The copy has no spare capacity, which matters for a document that is long-lived.
@@ -32,6 +40,12 @@ final class IndexedText: Sendable {
   /// The name of the member whose value has this entry.
   func name(ofValueAt index: UInt32) -> String { text.text(of: self[index - 1].string) }
 
+  /// Whether the member whose value has this entry has this name, once its escapes are decoded.
+  @inline(__always)
+  func isNamed(valueAt index: UInt32, _ name: RawSpan) -> Bool {
+    text.matches(self[index - 1].string, name)
+  }
+
   /// The entry of the value at a position in an array or an object.
   func child(at position: Int, of container: UInt32) -> UInt32 {
     let count: Int = self[container].count
@@ -41,26 +55,35 @@ final class IndexedText: Sendable {
     {
       return value
     }
-    return positions.withLock { tables in
-      if let table = tables[container] { return table[position] }
-      let table: [UInt32] = children(of: container)
-      tables[container] = table
+    return tables.withLock { tables in
+      if let table = tables.positions[container] { return table[position] }
+      var table: [UInt32] = []
+      table.reserveCapacity(count)
+      forEachChild(of: container) { table.append($0) }
+      tables.positions[container] = table
       return table[position]
     }
   }
 
   /// The entry of the value of the first member with this name.
   func member(_ name: String, of object: UInt32) -> UInt32? {
-    guard self[object].count > Self.smallCountMax else {
-      return firstChild(of: object) { _, value in text.matches(self[value - 1].string, name) }
+    let table: NameTable? = self[object].count > Self.smallCountMax ? nameTable(of: object) : nil
+    return name.withBytes { name in
+      if let table { return table.member(name, in: self) }
+      return firstChild(of: object) { _, value in isNamed(valueAt: value, name) }
     }
-    return names.withLock { tables in
-      if let table = tables[object] { return table[ExactName(name)] }
-      let table: [ExactName: UInt32] = Dictionary(
-        children(of: object).lazy.map { (ExactName(self.name(ofValueAt: $0)), $0) },
-        uniquingKeysWith: { first, _ in first })
-      tables[object] = table
-      return table[ExactName(name)]
+  }
+
+  /// Counts a look-up in a large object, and returns its table unless it is to be searched linearly.
+  private func nameTable(of object: UInt32) -> NameTable? {
+    tables.withLock { tables in
+      if let table = tables.names[object] { return table }
+      guard tables.searchCounts[object, default: 0].increment() > Self.searchCountMax else {
+        return nil
+      }
+      let table = NameTable(of: object, in: self)
+      tables.names[object] = table
+      return table
     }
   }
 
@@ -85,14 +108,13 @@ final class IndexedText: Sendable {
     return path
   }
 
-  private func children(of container: UInt32) -> [UInt32] {
-    var children: [UInt32] = []
-    children.reserveCapacity(self[container].count)
+  /// Calls `body` with the entry of each value in a container.
+  @inline(__always)
+  func forEachChild(of container: UInt32, _ body: (UInt32) -> Void) {
     _ = firstChild(of: container) { _, value in
-      children.append(value)
+      body(value)
       return false
     }
-    return children
   }
 
   /// Walks a container, and returns the first value whose position and entry satisfy `predicate`.
@@ -105,6 +127,14 @@ final class IndexedText: Sendable {
       value = self[value].next + nameCount
     }
     return nil
+  }
+}
+
+extension UInt8 {
+  /// Adds one and returns the sum, so that a count in a dictionary is hashed only once.
+  fileprivate mutating func increment() -> UInt8 {
+    self += 1
+    return self
   }
 }
 

@@ -48,7 +48,7 @@ public struct OwnedJSON: Sendable {
   /// The member with this name.
   ///
   /// - Throws: an error that names the path, if this is not an object or has no such member.
-  /// - Complexity: O(1), after one pass over a large object at the first access.
+  /// - Complexity: O(n) in the members for the first few look-ups in an object, and O(1) afterwards.
   public subscript(name: some StringProtocol) -> OwnedJSON {
     get throws(JSONViewError) {
       let name: String = String(name)
@@ -60,7 +60,7 @@ public struct OwnedJSON: Sendable {
   /// Returns the member with this name, or nil if there is none; a member that is null is returned.
   ///
   /// - Throws: an error that names the path, if this is not an object.
-  /// - Complexity: O(1), after one pass over a large object at the first access.
+  /// - Complexity: O(n) in the members for the first few look-ups in an object, and O(1) afterwards.
   public func member(_ name: String) throws(JSONViewError) -> OwnedJSON? {
     try expect(.object, else: .expectedObject)
     return document.member(name, of: index).map { OwnedJSON(document, at: $0) }

@@ -25,9 +25,10 @@ extension TextBytes {
   }
 
   /// Whether a string or a name of the document has the same UTF-8 as `other` once its escapes are decoded.
-  func matches(_ string: JSONString, _ other: String) -> Bool {
-    guard !string.hasEscapes else { return ExactName(text(of: string)) == ExactName(other) }
-    return other.withBytes { span.matches($0, in: string.slice) }
+  @inline(__always)
+  func matches(_ string: JSONString, _ other: RawSpan) -> Bool {
+    guard !string.hasEscapes else { return JSONScanner.text(of: string, of: span, equals: other) }
+    return span.matches(other, in: string.slice)
   }
 
   /// Converts a slice that holds a valid number to an integer.

@@ -1,9 +1,9 @@
 import Foundation
 
 /// The C library's heap statistics.
-enum Heap {
+public enum HeapStatistics {
   /// Returns `allocatedByteCount` after the measurement has made its own one-time allocations.
-  static func settledByteCount() throws -> Int {
+  public static func settledByteCount() throws -> Int {
     for _ in 0..<3 { _ = try allocatedByteCount() }
     return try allocatedByteCount()
   }
@@ -12,7 +12,7 @@ enum Heap {
   ///
   /// The XML of `malloc_info(3)` ends with the totals over all arenas: the memory obtained from the
   /// system, and the free part of it.
-  static func allocatedByteCount() throws -> Int {
+  public static func allocatedByteCount() throws -> Int {
     // Swift's overlay of the C library lacks this function, so it is looked up by name.
     typealias MallocInfo = @convention(c) (Int32, UnsafeMutablePointer<FILE>) -> Int32
     guard let symbol = dlsym(nil, "malloc_info") else { throw CocoaError(.featureUnsupported) }
