@@ -132,7 +132,7 @@ struct Log: ~Copyable {
       seal(nextCapacity: 0, at: Offset(offset.rawValue + 1))
     } else {
       if !open.makeRoom(for: touchedByteCount, at: offset, growth) {
-        let isFull = open.block.byteCount == Segment.largestByteCount
+        let isFull = open.isTooFull(for: touchedByteCount)
         seal(nextCapacity: isFull && growth == .fast ? Segment.largestByteCount : 0, at: offset)
         let hasRoom = open.makeRoom(for: touchedByteCount, at: offset, growth)
         precondition(hasRoom, "a small record always fits into an empty segment")

@@ -49,6 +49,16 @@ extension Segment {
     return true
   }
 
+  /// Whether the segment has the full size, and lacks the room for a record in the sparse layout.
+  ///
+  /// If `makeRoom` has refused the record although this is false, a gap may have ended the segment. That
+  /// says nothing about how many records the next one will get.
+  func isTooFull(for touchedByteCount: Int) -> Bool {
+    let slots: Int = Segment.sparseSlotByteCount * (recordCount + 1)
+    return block.byteCount == Segment.largestByteCount
+      && Int(recordByteCount) + touchedByteCount + slots > block.byteCount
+  }
+
   /// Changes the capacity and the layout of the slots.
   ///
   /// The records move only if the capacity grows.

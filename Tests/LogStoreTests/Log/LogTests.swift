@@ -76,6 +76,36 @@ import Testing
     #expect(Self.footprint(log) < 1_000 * 200)
   }
 
+  /// A burst fills one segment and begins the next, which the first gap ends.
+  @Test(arguments: [10, 100, 1_000, 30_000, 100_000] as [Int64], [1, 20] as [Int64])
+  func gapsAfterABurstTakeAtMostThreeTimesTheRecords(gap: Int64, gapInBurst: Int64) {
+    var log = Log(keyWord: 0, keyByteCount: 0)
+    let payload = Array(repeating: UInt8(0x61), count: 33)
+    var recordByteCount = 0
+    var offset: Int64 = 1 << 40
+    for index in 0..<5_000 {
+      offset += index < 2_000 ? gapInBurst : gap
+      recordByteCount += log.append(payload.span.bytes, at: Offset(offset)).recordByteCount
+    }
+    #expect(Self.footprint(log) <= 3 * recordByteCount + 2 * Segment.largestByteCount)
+  }
+
+  /// Each burst ends with the first record of a new segment, so that as much as possible stays unused.
+  @Test(arguments: [1, 100, 16_000])
+  func repeatedBurstsTakeAtMostThreeTimesTheRecords(payloadByteCount: Int) {
+    var log = Log(keyWord: 0, keyByteCount: 0)
+    let payload = Array(repeating: UInt8(0x61), count: payloadByteCount)
+    var recordByteCount = 0
+    for burst in 1...8 as ClosedRange<Int64> {
+      var offset = burst * 100_000
+      repeat {
+        recordByteCount += log.append(payload.span.bytes, at: Offset(offset)).recordByteCount
+        offset += 2
+      } while log.open.base.rawValue == burst * 100_000
+    }
+    #expect(Self.footprint(log) <= 3 * recordByteCount)
+  }
+
   @Test func aCommittedOffsetOnlyMovesForward() {
     var log = Log(keyWord: 0, keyByteCount: 0)
     for (committed, expected) in [(-5, -5), (3, 3), (2, 3), (3, 3), (.max, .max), (0, .max)]
