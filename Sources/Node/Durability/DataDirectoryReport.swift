@@ -88,12 +88,17 @@ struct DataDirectoryReport {
     switch state {
     case .whole: "whole"
     case .torn: "torn"
-    case .refused: "damaged"
+    case .refused(.damaged): "damaged"
+    case .refused: "unreadable"
     }
   }
 
   private static func verdict(on journal: JournalInspection) -> String {
-    if let refusal = journal.refusal { return "damaged; a node will refuse to open it: \(refusal)" }
+    if let refusal = journal.refusal {
+      // The repair of a damaged file truncates it, so a lack of memory or a failed read must not look like damage.
+      guard case .damaged = refusal else { return "unreadable, but may be intact: \(refusal)" }
+      return "damaged; a node will refuse to open it: \(refusal)"
+    }
     guard let tornTail = journal.tornTail else { return "whole" }
     return "torn at its end; a node will truncate the last \(tornTail.byteCount) bytes, from byte "
       + "\(tornTail.position) of \(tornTail.file): \(tornTail.reason)"

@@ -55,6 +55,30 @@ import Testing
       report.text.contains("damaged; a node will refuse to open it: \(file.path) is damaged at"))
   }
 
+  /// A frame must fit into a quarter of the memory.
+  @Test func aFrameThatDoesNotFitIntoMemoryIsNotCalledDamage() throws {
+    var table = LogTable()
+    let journal = try Journal.open(in: directory.path, owner: "large", replayingInto: &table)
+    var batch = JournalBatch()
+    let (key, payload) = (Array("k".utf8), [UInt8](repeating: 0x37, count: 26_000_000))
+    batch.addRecord(payload.span.bytes, to: key.span.bytes, at: 0)
+    try journal.append(&batch)
+    try journal.close()
+
+    let inspection = try NodeProcess(["--inspect", directory.path], limit: "-v 100000")
+    let report = try inspection.readLines().joined(separator: "\n")
+    try inspection.expectExit(1)
+    #expect(report.contains("unreadable, but may be intact: cannot read a frame of"), "\(report)")
+    #expect(!report.contains("damaged"), "\(report)")
+  }
+
+  @Test func aFileThatCannotBeReadIsNotCalledDamaged() throws {
+    try FileManager.default.removeItem(at: file)
+    try FileManager.default.createDirectory(at: file, withIntermediateDirectories: false)
+    let report = try DataDirectoryReport(of: directory.path)
+    #expect(!report.isIntact && !report.text.contains("damaged"), "\(report.text)")
+  }
+
   @Test func allJournalsOfADirectoryAreReported() throws {
     for name in ["N1", "N2"] {
       try NodeProcess(["--data-dir", directory.path]).initialized(name).end()
