@@ -20,7 +20,7 @@ protocol FileLayer: Sendable {
 
   /// Locks a file until it is closed, without blocking.
   ///
-  /// - Returns: false if another process holds it.
+  /// - Returns: false if it is held through another open file, in this process or another one.
   func lock(_ file: OpenFile) throws(FileFailure) -> Bool
 
   func byteCount(of file: OpenFile) throws(FileFailure) -> Int

@@ -2,7 +2,7 @@
 public enum JournalError: Error, Equatable, Sendable {
   /// A system call failed while the journal was opened or read.
   case system(FileFailure)
-  /// Another process has the journal open and holds the lock on this file.
+  /// The journal is already open, in this process or another one, which holds the lock on this file.
   case isHeld(lock: String)
   /// The file cannot be replayed from this position on.
   ///
@@ -54,7 +54,8 @@ extension JournalError: CustomStringConvertible {
     switch self {
     case .system(let failure), .noRoom(let failure), .notWritten(let failure):
       failure.description
-    case .isHeld(let lock): "another process holds \(lock)"
+    case .isHeld(let lock):
+      "the journal is already open: this or another process holds \(lock)"
     case .damaged(let file, let position, let reason)
     where reason.hasPrefix(Self.unacceptedEntryReason) || reason == Self.nonEmptyTableReason:
       "\(file) cannot be replayed: \(reason) at byte \(position)"

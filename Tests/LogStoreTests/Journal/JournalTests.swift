@@ -127,6 +127,7 @@ import Testing
   @Test func anOpenJournalIsLocked() throws {
     let journal = try open()
     #expect(error { try open() } == .isHeld(lock: directory.path + "/n0/lock"))
+    #expect(error { try open() }?.description.contains("this or another process holds") == true)
     // Another owner has another directory.
     _ = try open(owner: "n1")
     try journal.close()
