@@ -1,5 +1,4 @@
 import MKDriving
-import MKLibc
 import MKPlatform
 
 /// Prints lines on standard output, with all control characters but line feeds escaped.
@@ -11,6 +10,5 @@ import MKPlatform
 /// such as a file that is written to /dev/stdout.
 func print(_ text: String, terminator: String = "\n") {
   ErrorStream.flush()
-  Swift.print(PrintableText.ofLines(text), terminator: terminator)
-  fflush(nil)
+  StandardOutput.write(PrintableText.ofLines(text) + terminator)
 }

@@ -18,7 +18,7 @@ enum StressCommand {
   /// Runs the command line, and reports any error.
   static func run() -> Int32 {
     do {
-      return try perform(CommandLineWords.read())
+      return StandardOutput.exitStatus(for: try perform(CommandLineWords.read()))
     } catch let error as UsageError {
       ErrorStream.report(error.message)
       return Status.usage

@@ -2,7 +2,6 @@ import MKChecking
 import MKCommandOptions
 import MKDriving
 import MKExplaining
-import MKLibc
 import MKPlatform
 
 /// `stress hunt`: searches for a violation with many short trials.
@@ -30,8 +29,6 @@ enum HuntCommand {
     if !options.isQuiet || status != StressCommand.Status.valid {
       print(result.text(columnCount: TerminalColumns.available(on: 1)), terminator: "")
     }
-    // A file may be /dev/stdout, and must then follow the summary.
-    fflush(nil)
     // A file that cannot be written does not keep the others from being written, nor hide a violation.
     func attempt(_ write: () throws -> Void) {
       do {
@@ -46,7 +43,7 @@ enum HuntCommand {
       attempt { try OutputFile.write(result.html, to: path) }
     }
     if let path: String = options.resultPath {
-      let document: String = result.json(exitStatus: status)
+      let document: String = result.json(exitStatus: StandardOutput.exitStatus(for: status))
       attempt { try OutputFile.write(document, to: path) }
     }
     return status

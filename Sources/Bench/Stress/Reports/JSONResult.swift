@@ -57,7 +57,7 @@ extension JSONEmitter {
     }
     member("bench_failure", judgement.benchFailure)
     member("files_not_written", judgement.unwrittenFiles)
-    member("exit_status", judgement.exitStatus)
+    member("exit_status", StandardOutput.exitStatus(for: judgement.exitStatus))
     guard let challenge: ChallengeResult = judgement.challenge else {
       return member("challenge", String?.none)
     }
