@@ -25,8 +25,7 @@ final class TrialPool {
   }
 
   /// The limits on the trials that run at once, and on their nodes.
-  private static let trialCountMax: Int = min(
-    48, ((MemoryLimit.addressSpaceByteCount ?? .max) - programByteCount) / trialByteCount)
+  private static let trialCountMax: Int = 48
   private static let nodeCountMax: Int = 250
   /// The address space for the bench with its libraries, and for the stack and the buffers of each trial.
   ///
@@ -41,6 +40,7 @@ final class TrialPool {
   private static let oversleepSecondsMax: Double = 0.001
 
   private let program: String
+  private let trialCountLimit: Int
   private var running: [Ticket] = []
   /// The least processor time that a node has used in a whole trial, as a bound on its start-up.
   private var startSecondsPerNode: Double?
@@ -49,8 +49,10 @@ final class TrialPool {
   private var hasFailedToStart: Bool = false
   private var nodeCountLimit: Int = TrialPool.nodeCountMax
 
-  init(program: String) {
+  init(program: String, addressSpaceByteCount: Int? = MemoryLimit.addressSpaceByteCount) {
     self.program = program
+    let freeByteCount: Int = (addressSpaceByteCount ?? .max) - Self.programByteCount
+    trialCountLimit = min(Self.trialCountMax, freeByteCount / Self.trialByteCount)
     _ = OpenDescriptors.raiseLimit(to: 32 * Self.nodeCountMax)
   }
 
@@ -72,7 +74,7 @@ final class TrialPool {
     let isCongested: Bool =
       oversleepSeconds > Self.oversleepSecondsMax
       && stages.count { $0 == .starting || $0 == .loading } >= busyCountMax
-    return active.count < Self.trialCountMax
+    return active.count < trialCountLimit
       && active.reduce(nodeCount) { $0 + $1.nodeCount } <= nodeCountLimit
       && stages.count { $0 == .starting } < startingCountMax && !isCongested
       && !stages.contains(.rereading)
