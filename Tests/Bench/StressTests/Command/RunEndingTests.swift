@@ -65,19 +65,31 @@ import Testing
     return RunJudgement(of: bench.result, bench.record)
   }
 
+  /// Shell code that responds to the first request with endless requests to a service.
+  private static let flood =
+    #"read line; yes '{"src":"n0","dest":"lin-kv","body":{"type":"read","key":1,"msg_id":1}}'"#
+
   /// The request must time out in spite of the flood.
   ///
   /// A slow machine would reach the usual limit of 30 s first.
   @Test func aNodeInARetryLoopIsReportedAndTheRunEnds() throws {
-    let request = #"{"src":"n0","dest":"lin-kv","body":{"type":"read","key":1,"msg_id":1}}"#
-    let judgement = try judgeEcho(
-      script: "read line; yes '\(request)'", phaseNanoseconds: 1_200_000_000_000)
+    let judgement = try judgeEcho(script: Self.flood, phaseNanoseconds: 1_200_000_000_000)
     let result: Comment = "\(judgement.verdict): \(judgement.reasons) \(judgement.warnings)"
     #expect(judgement.verdict == .invalid && judgement.result.expiredPhase == nil, result)
-    #expect(judgement.result.figures.timeoutCount == 1, result)
+    #expect(judgement.result.figures.timeoutCount == 1 && judgement.exitStatus == 1, result)
     let warning = try #require(judgement.warnings.first, result)
     #expect(warning.contains("few answers to clients: n0 sent"), result)
     #expect(warning.contains("the latest to lin-kv, and answered 0 requests"), result)
+  }
+
+  /// The verdict is invalid, or unknown on a machine that is slow enough to reach the command's limit.
+  @Test func aFloodEndsTheCommandWithTheStatusOfItsVerdict() throws {
+    let result = try stress(
+      "-w echo --count 1 --concurrency 1", script: "\(Self.start)\n\(Self.flood)")
+    let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(result.status == (text.contains("was stopped at its limit") ? 2 : 1), "\(result)")
+    #expect(text.contains("few answers to clients: n0 sent"), "\(result)")
+    #expect(text.contains("the latest to lin-kv, and answered 0 requests"), "\(result)")
   }
 
   @Test func aPhaseEndsAtItsWallClockLimit() throws {
