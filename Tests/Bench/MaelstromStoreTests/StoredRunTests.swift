@@ -217,6 +217,45 @@ import Testing
     #expect(diagnostics[1].explanations[0].lines.last?.mark != nil)
   }
 
+  /// An operation that a node refuses with error 20 or 22.
+  private func refused(_ name: String, _ value: String, code: Int64) -> StoreWriter.Operation {
+    let error = code == 20 ? "[:key-does-not-exist nil]" : "[:precondition-failed nil]"
+    return StoreWriter.Operation(
+      name: name, value: value, type: "fail", error: error,
+      exchanges: [
+        ([("type", .string(name))], [("type", .string("error")), ("code", .integer(code))])
+      ])
+  }
+
+  @Test(
+    arguments: [
+      ("g-counter", "read", "nil", 20, true), ("pn-counter", "read", "nil", 20, true),
+      ("g-set", "read", "nil", 20, true), ("broadcast", "read", "nil", 20, true),
+      ("g-counter", "read", "nil", 22, true), ("lin-kv", "read", "[0 nil]", 22, true),
+      ("lin-kv", "write", "[0 1]", 20, true), ("lin-kv", "read", "[0 nil]", 20, false),
+      ("lin-kv", "cas", "[0 [1 2]]", 20, false), ("lin-kv", "cas", "[0 [1 2]]", 22, false),
+    ] as [(String, String, String, Int64, Bool)])
+  func anErrorIsOmittedOnlyWhereItIsAnOrdinaryAnswer(
+    workload: String, name: String, value: String, code: Int64, isListed: Bool
+  ) throws {
+    var writer = try StoreWriter(refused(name, value, code: code))
+    func listsError() throws -> Bool {
+      try explain(writer, nodes: #""n0""#, workload: workload)
+        .contains("once, in answer to \(name).")
+    }
+    #expect(try listsError() == isListed)
+    writer.removeJournal()
+    #expect(try listsError() == isListed)
+  }
+
+  @Test(arguments: [true, false], [true, false])
+  func withoutALogTheRequestsShowWhetherAReadMayMissItsKey(isLinKV: Bool, hasHistory: Bool) throws {
+    var writer = try StoreWriter(refused("read", isLinKV ? "[0 nil]" : "nil", code: 20))
+    if isLinKV { writer.append(refused("cas", "[0 [1 2]]", code: 20)) }
+    let kinds = try writer.read(hasHistory: hasHistory).diagnostics.map { $0.kind.rawValue }
+    #expect(kinds == (isLinKV ? [] : ["error"]))
+  }
+
   /// The log of a test that never began.
   private static let crash = """
      :nodes ["n0"]

@@ -36,8 +36,8 @@ struct ErrorReply {
     text = (code.map { "\($0) " } ?? "") + name + " (text not retained)"
   }
 
-  /// Whether a correct node returns this error: the key does not exist, or the precondition of a cas failed.
-  func isExpected(for request: String) -> Bool {
+  /// Whether this is an ordinary answer in lin-kv: the key does not exist, or the precondition of a cas failed.
+  func isExpectedInLinKV(for request: String) -> Bool {
     let standard: StandardErrorCode? = StandardErrorCode(code)
     return standard == .keyDoesNotExist && ["read", "cas"].contains(request)
       || standard == .preconditionFailed && request == "cas"

@@ -205,11 +205,14 @@ extension RunDiagnostics {
   private func errors(_ failures: [Failure]) -> [Anomaly] {
     var groups: [String: ErrorGroup] = [:]
     var lacksTexts: Bool = false
+    // Only lin-kv defines errors as ordinary answers. If nothing names the workload, a cas identifies it.
+    let isLinKV: Bool =
+      workload.map { $0 == .linKV } ?? failures.contains { type(of: $0) == "cas" }
     for (number, failure) in failures.enumerated() {
       let type: String = type(of: failure)
       let reply: ErrorReply? = number < Self.errorCountMax ? errorReply(of: failure) : nil
       let error: ErrorReply = reply ?? ErrorReply(code: errorCode(of: failure))
-      if error.isExpected(for: type) { continue }
+      if isLinKV, error.isExpectedInLinKV(for: type) { continue }
       if reply == nil { lacksTexts = true }
       groups[error.text, default: ErrorGroup(first: failure)].count += 1
       groups[error.text]?.types.insert(type)

@@ -1,4 +1,5 @@
 import MKChecking
+import MKDriving
 import MKExplaining
 import MKMaelstromStore
 import MKPlatform
@@ -26,6 +27,8 @@ struct RunDiagnostics {
 
   let operations: StoredOperations
   let log: RunLog?
+  /// `nil` if neither the log nor the history shows it.
+  let workload: WorkloadName?
   var index: HistoryIndex { operations.index }
   var journal: NetJournal { operations.journal }
 

@@ -125,7 +125,7 @@ final class StoredRun {
   }
 
   private var diagnosticsBuilder: RunDiagnostics {
-    RunDiagnostics(operations: operations, log: log)
+    RunDiagnostics(operations: operations, log: log, workload: workload)
   }
 
   /// Remarks on files that are missing or unreadable, other than the history.
