@@ -256,6 +256,18 @@ import Testing
     #expect(kinds == (isLinKV ? [] : ["error"]))
   }
 
+  @Test(arguments: [
+    (["A."], "A."), (["A.", "A.", "A."], "A."), (["A.", "B."], "Example 1: A. Example 2: B."),
+    (["A.", "B.", "A."], "Examples 1 and 3: A. Example 2: B."),
+    (["B.", "A.", "A.", "C."], "Example 1: B. Examples 2 and 3: A."),
+    (["C.", "B.", "A."], "Example 1: C. Example 2: B. Example 3: A."),
+  ])
+  func eachCauseIsGivenOnceWithItsExamples(causes: [String], text: String) throws {
+    let run = try StoreWriter(.echo(1)).read()
+    let examples = causes.map { RunDiagnostics.Example(summary: "", cause: $0) }
+    #expect(run.diagnosticsBuilder.anomaly(.unanswered, examples).map(\.cause) == [text])
+  }
+
   /// The log of a test that never began.
   private static let crash = """
      :nodes ["n0"]

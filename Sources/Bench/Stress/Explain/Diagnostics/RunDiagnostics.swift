@@ -55,11 +55,19 @@ struct RunDiagnostics {
     if !index.nemesisLines.contains(where: { $0.line.name == .startPartition }) {
       anomaly.circumstances.remove(.lostMessages)
     }
-    let causes: [String] = shown.map { $0.cause ?? anomaly.cause }
-    anomaly.knownCause =
-      Set(causes).count == 1
-      ? causes[0] : causes.enumerated().map { "(\($0 + 1)) \($1)" }.joined(separator: " ")
+    anomaly.knownCause = Self.text(ofCauses: shown.map { $0.cause ?? anomaly.cause })
     return [anomaly]
+  }
+
+  /// Gives each cause once, with the numbers of its examples unless all have the same cause.
+  private static func text(ofCauses causes: [String]) -> String {
+    let distinct: [String] = causes.distinct
+    if distinct.count == 1 { return distinct[0] }
+    return distinct.map { cause in
+      let numbers: [String] = causes.indices.filter { causes[$0] == cause }.map { "\($0 + 1)" }
+      let noun: String = numbers.count == 1 ? "Example" : "Examples"
+      return "\(noun) \(numbers.joined(separator: " and ")): \(cause)"
+    }.joined(separator: " ")
   }
 
   // MARK: Nodes that exited

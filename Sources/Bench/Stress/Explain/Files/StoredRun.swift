@@ -124,7 +124,7 @@ final class StoredRun {
     return outcomes
   }
 
-  private var diagnosticsBuilder: RunDiagnostics {
+  var diagnosticsBuilder: RunDiagnostics {
     RunDiagnostics(operations: operations, log: log, workload: workload)
   }
 
