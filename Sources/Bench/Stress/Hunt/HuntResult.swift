@@ -27,9 +27,10 @@ struct HuntResult {
   private var lateCount: Int = 0
   /// The kinds of operation that were tried, by name.
   private var kinds: [String: OperationTotals] = [:]
-  /// The outcomes of the requests of all trials, and of the load of the trials without faults or delays.
+  /// The outcomes of the requests of all trials, of the trials without faults or delays, and of their load.
   private var requests: RequestOutcomes
   private var undisturbedRequests: RequestOutcomes
+  private var undisturbedLoadRequests: RequestOutcomes
   /// The number of trials, by kind of schedule.
   private var scheduleCounts: [String: Int] = [:]
   /// The violations that count only with `--strict`: for each name, a sentence that explains it.
@@ -42,6 +43,7 @@ struct HuntResult {
     workload = options.workload
     requests = RequestOutcomes(workload.description.rpcs, nodeCount: options.nodeCount)
     undisturbedRequests = requests
+    undisturbedLoadRequests = requests
   }
 
   /// Adds a completed trial to the totals.
@@ -57,7 +59,8 @@ struct HuntResult {
     }
     requests.add(trial.judgement.requests)
     if !trial.result.disturbances.areTimeoutsExpected {
-      undisturbedRequests.add(trial.result.loadRequests)
+      undisturbedRequests.add(trial.result.requests)
+      undisturbedLoadRequests.add(trial.result.loadRequests)
     }
     for kind in trial.scheduleKinds { scheduleCounts[kind, default: 0] += 1 }
     for anomaly in trial.judgement.check.anomalies
@@ -91,9 +94,13 @@ struct HuntResult {
   }
 
   /// The warnings about the other types of request that failed although nothing kept a node from answering.
+  ///
+  /// Only the load decides on them. Trials are short, so their final phases would hide a handler that always
+  /// fails during the load.
   private var failureWarnings: [String] {
-    undisturbedRequests.warnings(besides: unserved, areTimeoutsExpected: false, decidingRun: nil)
-      .map { Warning.labelled("In the trials without faults or delays, \($0)") }
+    undisturbedLoadRequests.warnings(
+      besides: unserved, areTimeoutsExpected: false, decidingRun: nil, counting: undisturbedRequests
+    ).map { Warning.labelled("In the trials without faults or delays, \($0)") }
   }
 
   /// Returns the sentences about unserved requests; trials are too short to prove most timeouts.

@@ -19,33 +19,40 @@ extension RequestOutcomes {
   ///   - areTimeoutsExpected: whether the run had faults or delays. Most requests of a type must then have
   ///     timed out.
   ///   - decidingRun: the run that would show whether failures are a bug if faults or delays may explain them.
+  ///   - totals: the outcomes that the sentences count, if these are only the part that decides on a warning.
   func warnings(
-    besides unserved: [UnservedRequests], areTimeoutsExpected: Bool, decidingRun: String?
+    besides unserved: [UnservedRequests], areTimeoutsExpected: Bool, decidingRun: String?,
+    counting totals: RequestOutcomes? = nil
   ) -> [String] {
     let warnings: [String] = types.indices.flatMap { type in
       let named: UnservedRequests? = unserved.first { $0.types.contains(types[type]) }
-      return sentences(about: type, besides: named, areTimeoutsExpected: areTimeoutsExpected)
-        .map { $0 + types[type].ambiguity }
+      return sentences(
+        about: type, besides: named, areTimeoutsExpected: areTimeoutsExpected,
+        counting: totals ?? self
+      ).map { $0 + types[type].ambiguity }
     }
     return warnings.map { Warning.doubtful($0, decidedBy: areTimeoutsExpected ? decidingRun : nil) }
   }
 
   private func sentences(
-    about type: Int, besides unserved: UnservedRequests?, areTimeoutsExpected: Bool
+    about type: Int, besides unserved: UnservedRequests?, areTimeoutsExpected: Bool,
+    counting totals: RequestOutcomes
   ) -> [String] {
     // An unserved type without a list of nodes is already reported for the whole cluster.
     if let unserved, unserved.nodes.isEmpty { return [] }
-    let nodes: [Int] = (0..<nodeCount).filter { self[type, $0].requestCount > 0 }
+    let nodes: [Int] = (0..<nodeCount).filter { totals[type, $0].requestCount > 0 }
     let all: Tally = sum(of: type, on: nodes)
-    if hasNearlyAlwaysFailed(all) { return [failureSentence(about: type, on: nodes)] }
+    if hasNearlyAlwaysFailed(all) { return [totals.failureSentence(about: type, on: nodes)] }
     guard unserved == nil else { return [] }
 
     let suspects: [Int] = nodes.filter { endsSuspiciously(self[type, $0]) }
-    var sentences: [String] = suspects.isEmpty ? [] : [failureSentence(about: type, on: suspects)]
+    var sentences: [String] =
+      suspects.isEmpty ? [] : [totals.failureSentence(about: type, on: suspects)]
     let timeoutCount: Int = all.failures[.timeout] ?? 0
     let namedCount: Int = sum(of: type, on: suspects).failures[.timeout] ?? 0
     if timeoutCount > namedCount, !areTimeoutsExpected || 2 * timeoutCount > all.requestCount {
-      sentences.append("\(fraction(timeoutCount, of: all, type)) timed out.")
+      let total: Tally = totals.sum(of: type, on: nodes)
+      sentences.append("\(fraction(total.failures[.timeout] ?? 0, of: total, type)) timed out.")
     }
     return sentences
   }

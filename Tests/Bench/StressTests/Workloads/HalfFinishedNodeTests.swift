@@ -231,6 +231,53 @@ struct HalfFinishedNodeTests {
     #expect(strict.judgement.exitStatus == 1 && strict.judgement.warnings.isEmpty)
   }
 
+  /// Returns the report of a hunt that has ten equal trials, in which one type of request has a mistake.
+  private func huntText(
+    _ workload: WorkloadName, type: String,
+    mistake: @escaping (_ isFinal: Bool) -> SimulatedRun.Mistake?
+  ) throws -> String {
+    var run = SimulatedRun(workload) { _, _ in nil }
+    (run.options.nodeCount, run.options.operationCount, run.options.recoverySeconds) = (
+      1, 200, 2000
+    )
+    run.mistake = { name, _, time in name == type ? mistake(time.seconds(since: 0) > 2000) : nil }
+    let trial = try run.trials().lenient
+    var result = hunt(trial)
+    for _ in 1..<10 { result.count(trial) }
+    return result.text(columnCount: 1000)
+  }
+
+  /// With the successes of the final phase, fewer than 99 % have failed, but the warning must remain.
+  @Test(arguments: [(WorkloadName.kafka, "list_committed_offsets"), (.gCounter, "read")])
+  func aHuntCountsTheRequestsOfTheFinalPhaseToo(workload: WorkloadName, type: String) throws {
+    var (count, failureCount) = (0, 0)
+    let text = try huntText(workload, type: type) { isFinal in
+      count += 10
+      if !isFinal { failureCount += 10 }
+      return isFinal ? nil : .error(20)
+    }
+    #expect(100 * failureCount < 99 * count)
+    let (failed, all) = (Quantity.grouped(failureCount), Quantity.grouped(count))
+    #expect(
+      text.contains("\(failed) of \(all) \(type) requests on n0 failed: \(failed) got error 20."),
+      "\(text)")
+  }
+
+  @Test func aHuntCountsTimeoutsAmongAllRequests() throws {
+    var count = 0
+    let text = try huntText(.gCounter, type: "read") { _ in
+      count += 10
+      return count == 10 ? .noReply : nil
+    }
+    #expect(text.contains("10 of \(Quantity.grouped(count)) read requests timed out."), "\(text)")
+  }
+
+  /// A trial's first final reads come before the nodes have had their time to recover.
+  @Test func failuresOfTheFinalPhaseAloneGetNoWarningInAHunt() throws {
+    let text = try huntText(.gCounter, type: "read") { $0 ? .noReply : nil }
+    #expect(!text.contains("warning"), "\(text)")
+  }
+
   @Test(arguments: [(120, false), (600, true)])
   func refusedCompareAndSetsCountOnlyInALongRun(operationCount: Int, isAccused: Bool) throws {
     var run = SimulatedRun(.linKV) { type, _ in type == "cas" ? .error(22) : nil }
