@@ -177,8 +177,10 @@ extension ProtocolViolations {
   fileprivate var mutedNodes: String? {
     guard contains(.mutesNode) else { return nil }
     let names: [String] = kinds.filter { $0.consequence == .mutesNode }.map(\.name)
+    // Maelstrom misses a second init_ok that arrives before it has closed the client.
+    let verb: String = count(of: .secondInitOK) > 0 ? "may" : "would"
     return
-      "Maelstrom would lose contact with \(nodes(.mutesNode)): \(names.joined(separator: ", "))."
+      "Maelstrom \(verb) lose contact with \(nodes(.mutesNode)): \(names.joined(separator: ", "))."
   }
 
   fileprivate var exitedNodes: String? {

@@ -7,6 +7,19 @@ import Testing
 @testable import MKStress
 
 @Suite struct RunJudgementTests {
+  @Test(
+    arguments: [
+      ([.secondInitOK], "may lose contact with n0: second-init-ok"),
+      ([.notJSON], "would lose contact with n0: not-json"),
+      ([.notJSON, .secondInitOK], "may lose contact with n0, n1: not-json, second-init-ok"),
+    ] as [([ProtocolViolationKind], String)])
+  func maelstromMayMissOnlyASecondInitOK(kinds: [ProtocolViolationKind], reason: String) {
+    var run = SampleRun()
+    for (node, kind) in kinds.enumerated() { run.faults.add(kind, of: "n\(node)", time: 0) }
+    #expect(run.judgement.reasons.first == "Maelstrom \(reason).")
+    #expect(run.judgement.outcome.verdictOfMaelstrom == .invalid && run.judgement.exitStatus == 1)
+  }
+
   private func judgement(
     _ verdict: Verdict, violations: [ProtocolViolationKind] = [], assertions: [String] = []
   ) throws -> RunJudgement {
