@@ -52,18 +52,18 @@ struct HTMLReport {
   private var tiles: String {
     let figures: LoadFigures = result.figures
     let latencies: [String] = figures.latencies.texts(at: [0.5, 0.99, 1])
-    let tiles: [(name: String, value: String)] = [
+    let tiles: [(name: String, value: String?)] = [
       ("operations per second", Quantity.grouped(Quantity.clamped(figures.rate))),
       ("median latency", latencies[0]),
       ("99th percentile", latencies[1]),
       ("maximum latency", latencies[2]),
-      ("availability", Quantity.share(figures.availability)),
+      ("availability", judgement.availabilityText),
       ("errors", Quantity.grouped(figures.errorCount)),
       ("node CPU per operation", figures.nodeTimeText ?? "unknown"),
       ("node peak memory", result.usage.peakMemoryByteCount.map(Quantity.size) ?? "unknown"),
     ]
-    let cells: [String] = tiles.map { name, value in
-      "<div class=\"tile\"><b>\(value)</b><span>\(name)</span></div>"
+    let cells: [String] = tiles.compactMap { name, value in
+      value.map { "<div class=\"tile\"><b>\($0)</b><span>\(name)</span></div>" }
     }
     return "<section class=\"tiles\">\(cells.joined(separator: "\n"))</section>"
   }

@@ -12,10 +12,15 @@ extension RunJudgement {
       ("servers", servers), ("faults", result.injectedFaults.summary),
       (nodes, usage), ("per node", usagePerNode), ("busy", busy), ("final phase", finalPhase),
       ("checked", checked), ("read twice", readTwice),
-      ("available", Quantity.share(result.figures.availability)),
+      ("available", availabilityText),
       ("figures", figuresOfMaelstrom), ("allowed", allowed),
     ]
     return facts.compactMap { label, text in text.map { (label, $0) } }
+  }
+
+  /// The share of the operations that succeeded; `nil` if there were none.
+  var availabilityText: String? {
+    result.figures.operationCount > 0 ? Quantity.share(result.figures.availability) : nil
   }
 
   private var isCluster: Bool { result.options.nodeCount > 1 }

@@ -77,6 +77,15 @@ import Testing
     #expect(rows[3].suffix(2) == ["1.10", "ms"])
   }
 
+  @Test(arguments: [false, true]) func onlyARunWithOperationsHasAnAvailability(hasLoad: Bool) {
+    var run = SampleRun()
+    if hasLoad { run.addLoad() }
+    #expect(lines(run).contains { $0.hasPrefix("available") } == hasLoad)
+    let page = HTMLReport(judgement: run.judgement).html
+    #expect(page.contains(">available<") == hasLoad && page.contains(">availability<") == hasLoad)
+    #expect(JSONResult.text(of: run.judgement).contains(#""availability":"#))
+  }
+
   @Test func factsVerdictAndReasonsAreShown() throws {
     var run = try SampleRun.failed()
     run.options.ratePerSecond = 500
