@@ -22,7 +22,8 @@
         byteCount: position + MemoryLayout<Value>.size, alignment: alignment)
       unsafe mutex = start.bindMemory(to: pthread_mutex_t.self, capacity: 1)
       unsafe value = (start + position).bindMemory(to: Value.self, capacity: 1)
-      unsafe pthread_mutex_init(mutex, nil)
+      // On Linux, zeros are `PTHREAD_MUTEX_INITIALIZER`, and such a mutex holds no resource to destroy.
+      unsafe mutex.initialize(to: pthread_mutex_t())
       unsafe value.initialize(to: initialValue)
     }
 
@@ -30,7 +31,6 @@
     deinit {
       // SAFETY: no thread holds the mutex or waits for it, because that thread would borrow this value.
       unsafe value.deinitialize(count: 1)
-      unsafe pthread_mutex_destroy(mutex)
       unsafe UnsafeMutableRawPointer(mutex).deallocate()
     }
 

@@ -15,12 +15,14 @@ final class IndexedText: Sendable {
   private let tables: PlainMutex<Tables> = PlainMutex(Tables())
 
   /// What is known about large containers, by the entry of the container.
+  ///
+  /// Each document creates these dictionaries, and the literal `[:]` would cost a call for each.
   private struct Tables {
     /// The entries of the values.
-    var positions: [UInt32: [UInt32]] = [:]
-    var names: [UInt32: NameTable] = [:]
+    var positions: [UInt32: [UInt32]] = Dictionary()
+    var names: [UInt32: NameTable] = Dictionary()
     /// How often an object has been searched linearly.
-    var searchCounts: [UInt32: UInt8] = [:]
+    var searchCounts: [UInt32: UInt8] = Dictionary()
   }
 
   /// The number of values up to which a container is walked.

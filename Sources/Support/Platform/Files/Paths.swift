@@ -13,8 +13,12 @@ package enum Paths {
   /// The status of a file, following symbolic links: stat(2).
   package static func status(_ path: String) -> stat? {
     var status = stat()
+    // The journal calls this before each write. Passing the string itself to C would allocate a copy.
     // SAFETY: the path is null-terminated, and both live through the call.
-    return retryingOnInterrupt({ unsafe stat(path, &status) }) == 0 ? status : nil
+    let result: Int32 = unsafe path.withCString { path in
+      retryingOnInterrupt { unsafe stat(path, &status) }
+    }
+    return result == 0 ? status : nil
   }
 
   /// The status of a file, without following a symbolic link: lstat(2).
