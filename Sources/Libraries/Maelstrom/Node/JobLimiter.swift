@@ -1,7 +1,7 @@
 // The jobs of a message or a timer run to their end before the next one is handled. A task that never waits
 // would then block the node for ever, and it cannot be told from finite work by its jobs: a yield, a call of an
-// actor and a child task all enqueue one. So only an amount of work that no ordinary handler reaches counts as
-// an endless task.
+// actor and a child task all enqueue one. So only far more work than a typical handler does counts as an
+// endless task.
 //
 // From then on, until the queue is empty again, each message and timer is followed by one slice of jobs, which
 // is enough for a short handler. The pipeline treats the remaining jobs like a timer that is due.

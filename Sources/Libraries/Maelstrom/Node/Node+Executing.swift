@@ -37,7 +37,10 @@ extension Node {
   /// Runs a slice of jobs at the end of the input, when timers no longer fire.
   func runLastJobs(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
+    let replyCount: Int = output.replyCount
     executor.runSlice()
+    state.nanosecondsWithoutReply =
+      output.replyCount > replyCount ? 0 : state.nanosecondsWithoutReply + clock().since(time)
     finishTurn(&state, into: &outbox)
   }
 

@@ -11,8 +11,8 @@ extension Node {
   /// Runs a node on standard input and output, on the calling thread, until its input ends.
   ///
   /// SIGTERM and SIGINT end the input. The node then handles the messages that it has already read and
-  /// returns; handlers that are still suspended are abandoned. If the input ends without a signal, a task that is
-  /// still running gets two seconds to finish. The node logs a line if it abandons a running task.
+  /// returns; handlers that are still suspended are abandoned. If the input ends without a signal, tasks that are
+  /// still running continue until two seconds pass without a reply. The node logs a line if it abandons one.
   ///
   /// - Parameter program: registers the node's handlers and timers; called once, before any input is read.
   /// - Throws: any error that `program` throws; `Failure` if reading or writing fails.
@@ -24,8 +24,8 @@ extension Node {
   /// ends.
   ///
   /// SIGTERM and SIGINT end the input. The node then handles the messages that it has already read and
-  /// returns; handlers that are still suspended are abandoned. If the input ends without a signal, a task that is
-  /// still running gets two seconds to finish. The node logs a line if it abandons a running task.
+  /// returns; handlers that are still suspended are abandoned. If the input ends without a signal, tasks that are
+  /// still running continue until two seconds pass without a reply. The node logs a line if it abandons one.
   ///
   /// - Parameters:
   ///   - options: the node's limits and settings.

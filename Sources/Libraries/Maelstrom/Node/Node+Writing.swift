@@ -35,7 +35,7 @@ extension Node {
   public func reply(_ body: Body, to message: Message) {
     guard isAwaited(message) else { return }
     do {
-      try output.lines.line(body, from: linePrefix, to: message)
+      try output.addReply(body, from: linePrefix, to: message)
     } catch {
       reply(RPCError(.crash, "the reply cannot be encoded: \(error)"), to: message)
     }
@@ -63,6 +63,16 @@ extension Node {
     }
     writeLog("dropped a reply to \(message.source), which has timed out")
     return false
+  }
+}
+
+extension NodeOutput {
+  /// Emits and counts a reply; does neither if it throws.
+  fileprivate mutating func addReply(
+    _ body: Body, from linePrefix: [UInt8], to message: Message
+  ) throws {
+    try lines.line(body, from: linePrefix, to: message)
+    replyCount += 1
   }
 }
 

@@ -19,8 +19,8 @@ import MKPlatform
 ///     }
 ///
 /// Handlers, timers and replies to calls are processed one at a time, in arrival order, on the thread that
-/// called `run`. Others can run while a handler waits for a reply or a timer, and beside a task that has run for
-/// about a second, or been suspended tens of thousands of times, without such a wait.
+/// called `run`. Others can run while a handler waits for a reply or a timer. If a task runs for about a second, or
+/// is suspended tens of thousands of times, without such a wait, handlers can interleave until no task is running.
 ///
 /// The node replies to `init` itself, and with error 10 to a type that has no handler. If a handler throws an
 /// `RPCError`, that error is the reply; any other error becomes error 13. A handler for `init` starts after the

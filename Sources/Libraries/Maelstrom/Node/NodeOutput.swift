@@ -8,6 +8,8 @@ import MKPlatform
 struct NodeOutput: ~Copyable {
   /// Complete lines that wait to be written.
   var lines: JSONEmitter = JSONEmitter(capacity: 4096)
+  /// The number of replies so far.
+  var replyCount: Int = 0
   /// Lines for standard error.
   var logLines: [String] = []
   /// The number of bytes written in earlier turns.

@@ -14,16 +14,18 @@ struct NodeService: Service, ~Copyable {
     /// When the node's next timer is due, as of the last call.
     var timerDeadline: Instant?
     var jobLimiter: JobLimiter = JobLimiter()
+    /// How long tasks have run since the end of the input, or since their latest reply after it.
+    var nanosecondsWithoutReply: UInt64 = 0
   }
 
-  /// How long tasks may run after the end of the input; the time that the output takes does not count.
-  private static var lastJobsNanosecondsMax: UInt64 { 2_000_000_000 }
+  /// How long tasks may run without a reply after the end of the input; waiting for the output does not count.
+  ///
+  /// A fixed total would lose the replies to requests that have accumulated behind a long task.
+  private static var nanosecondsWithoutReplyMax: UInt64 { 2_000_000_000 }
 
   let node: Node
   private let host: any Host
   private var state: State = State()
-  /// How long tasks have run since the end of the input.
-  private var lastJobsNanoseconds: UInt64 = 0
 
   init(node: Node, on host: any Host) {
     self.node = node
@@ -65,14 +67,14 @@ struct NodeService: Service, ~Copyable {
   /// The lines are not expendable, because they include replies.
   mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool {
     guard node.executor.hasJobs else { return true }
-    guard host.stopSignals == nil, lastJobsNanoseconds < Self.lastJobsNanosecondsMax else {
-      outbox.logLines.append("the input has ended, so a task that is still running was abandoned")
+    guard host.stopSignals == nil, state.nanosecondsWithoutReply < Self.nanosecondsWithoutReplyMax
+    else {
+      outbox.logLines.append("the input has ended, so the tasks that still run were abandoned")
       return true
     }
     perform(at: now, into: &outbox) { node, now, state, outbox in
       node.runLastJobs(at: now, &state, into: &outbox)
     }
-    lastJobsNanoseconds += host.now.since(now)
     return false
   }
 

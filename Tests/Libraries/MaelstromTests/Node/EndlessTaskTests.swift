@@ -21,7 +21,9 @@ import Testing
 
   /// A request makes a number of calls of an actor, each of which takes some time.
   init() throws {
-    node = try Transcript(clock: clock) { [clock] node in
+    var options = NodeOptions()
+    options.clientTimeout = .seconds(60)
+    node = try Transcript(options, clock: clock) { [clock] node in
       let worker = Worker()
       node.on("work") { message in
         let microseconds = try message.value("microseconds", as: UInt64.self)
@@ -77,6 +79,14 @@ import Testing
     let isAbandoned = milliseconds > 3_000
     #expect(try replies() == (isAbandoned ? [] : [0]))
     #expect(node.logLines.map { $0.contains("abandoned") } == (isAbandoned ? [true] : []))
+  }
+
+  /// The first request exceeds the limit, so the others accumulate, and need more than two seconds in all.
+  @Test func aBacklogIsServedAtTheEndOfTheInputWhileRepliesContinue() throws {
+    send([(1_500, 1_000)] + (1...10).map { ($0 * 2_000, 60) })
+    node.simulated.host.endInput()
+    #expect(try replies() == Array(0...10))
+    #expect(clock.now.nanoseconds > 8_000_000_000 && node.logLines == [])
   }
 
   /// The replies are produced in several slices after the end of the input.
