@@ -30,8 +30,10 @@ struct NameTable {
   /// The slot that holds a name, or the empty one where it belongs.
   private func slot(of name: RawSpan, in document: IndexedText) -> Int {
     let hash: UInt64 = NameHash.shared(name, start: 0, count: name.byteCount)
-    // The high word of the product is less than the number of slots.
-    var slot: Int = Int(hash.multipliedFullWidth(by: UInt64(slots.count)).high)
+    // Without this mixing, numbered names would form long clusters for about one seed in a thousand.
+    let mixed: (high: UInt64, low: UInt64) = hash.multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
+    // The high word of this product is less than the number of slots.
+    var slot: Int = Int((mixed.high ^ mixed.low).multipliedFullWidth(by: UInt64(slots.count)).high)
     while slots[slot] != 0, !document.isNamed(valueAt: slots[slot], name) {
       slot = slot + 1 < slots.count ? slot + 1 : 0
     }
