@@ -51,8 +51,7 @@ extension Segment {
 
   /// Whether the segment has the full size, and lacks the room for a record in the sparse layout.
   ///
-  /// If `makeRoom` has refused the record although this is false, a gap may have ended the segment. That
-  /// says nothing about how many records the next one will get.
+  /// A refusal by `makeRoom` does not show this, because a gap can end a segment that is nearly empty.
   func isTooFull(for touchedByteCount: Int) -> Bool {
     let slots: Int = Segment.sparseSlotByteCount * (recordCount + 1)
     return block.byteCount == Segment.largestByteCount
