@@ -1,4 +1,5 @@
 import Foundation
+import MKLibc
 import Synchronization
 import Testing
 
@@ -12,7 +13,7 @@ import Testing
   func offsetsAreAssignedOnceAndPollsSeeNoGaps(appenders: Int, pollers: Int) throws {
     let logs = Logs(seed: 1)
     let perAppender = 3_000
-    let assigned = Mutex<[[Int64]]>(Array(repeating: [], count: Self.keys.count))
+    let assigned = PlainMutex<[[Int64]]>(Array(repeating: [], count: Self.keys.count))
     let isAppending = Atomic<Int>(appenders)
     let gaps = Atomic<Int>(0)
     try ReaderWriterLockTests.onThreads(appenders + pollers) { thread, _ in

@@ -1,4 +1,5 @@
 import Foundation
+import MKLibc
 import Synchronization
 import TestSupport
 import Testing
@@ -110,7 +111,7 @@ import Testing
   ///
   /// A write may fail after a part of its frame.
   private func injectFaults(into files: SharedFiles, seed: UInt64) {
-    let generator = Mutex(SeededGenerator(seed: seed))
+    let generator = PlainMutex(SeededGenerator(seed: seed))
     files.withLock { $0.pieceByteCount = 700 }
     files.pause = { [unowned files] _ in
       let (choice, microseconds) = generator.withLock { ($0.next() % 64, $0.pick([0, 50, 500])) }
@@ -137,7 +138,7 @@ import Testing
   private func onThreads<Result: Sendable>(
     _ count: Int, _ body: @escaping @Sendable (Int) -> Result
   ) -> [Result] {
-    let results = Mutex<[Int: Result]>([:])
+    let results = PlainMutex<[Int: Result]>([:])
     let threads = DispatchGroup()
     for thread in 0..<count {
       threads.enter()

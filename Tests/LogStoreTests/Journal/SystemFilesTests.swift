@@ -1,5 +1,6 @@
 #if os(Linux)
   import Foundation
+  import MKLibc
   import Synchronization
   import TestSupport
   import Testing
@@ -19,7 +20,7 @@
   }
 
   /// The paths on which the next of the calls below fails with `EINTR`.
-  private let interruptedPaths = Mutex<Set<String>>([])
+  private let interruptedPaths = PlainMutex<Set<String>>([])
 
   private func interrupting(_ path: UnsafePointer<CChar>, _ call: () -> Int32) -> Int32 {
     guard interruptedPaths.withLock({ $0.remove(String(cString: path)) }) != nil else {
@@ -45,9 +46,9 @@
   }
 
   /// The stream that `opendir` has returned for an interrupted path, and its calls of `readdir` so far.
-  private let interruptedStream = Mutex<(address: Int, callCount: Int)>((0, 0))
+  private let interruptedStream = PlainMutex<(address: Int, callCount: Int)>((0, 0))
   /// The directory whose stream is interrupted.
-  private let interruptedDirectory = Mutex("")
+  private let interruptedDirectory = PlainMutex("")
 
   @_cdecl("opendir")
   func interruptibleOpendir(_ path: UnsafePointer<CChar>) -> OpaquePointer? {

@@ -1,6 +1,6 @@
 import Foundation
+import MKLibc
 import MKPlatform
-import Synchronization
 
 @testable import LogStore
 
@@ -13,8 +13,8 @@ final class SharedFiles: FileLayer, @unchecked Sendable {
   ///
   /// Set it while only one thread uses the files.
   var pause: @Sendable (SimulatedFiles.Call) -> Void = { _ in }
-  private let files = Mutex(SimulatedFiles())
-  private let unreportedFailures = Mutex<[Int32: FileFailure]>([:])
+  private let files = PlainMutex(SimulatedFiles())
+  private let unreportedFailures = PlainMutex<[Int32: FileFailure]>([:])
 
   /// Gives exclusive access to the files.
   func withLock<Result: Sendable, Failure>(
