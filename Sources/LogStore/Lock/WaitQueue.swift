@@ -19,6 +19,8 @@ final class WaitQueue: Sendable {
   let handOverCount: Atomic<UInt32> = Atomic(0)
   /// Whether the latest hand-over came from the other side.
   let followsOtherSide: Atomic<Bool> = Atomic(false)
+  /// The number of turns that the heads of this side have begun; only the head changes it.
+  let turnCount: Atomic<UInt32> = Atomic(0)
 
   /// The thread that holds this mutex is the head; the system decides which thread gets it next.
   private let headPosition: PlainMutex<Void> = PlainMutex(())

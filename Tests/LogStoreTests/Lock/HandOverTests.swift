@@ -1,5 +1,4 @@
 import Foundation
-import MKPlatform
 import Synchronization
 import TestSupport
 import Testing
@@ -30,44 +29,39 @@ import Testing
     func setFlag(_ side: Side) {
       #expect(lock.acquireOrQueue(for: queue(side), mayJoinReaders: false) == false)
     }
+
+    /// Acquires the lock as the readers' head, which may have waited behind an earlier head.
+    func acquireAsReadersHead(wasFollower: Bool) {
+      let count = lock.readers.turnCount.load(ordering: .relaxed)
+      lock.acquireAsHead(for: lock.readers, turnCountOnArrival: wasFollower ? count &- 1 : count)
+    }
   }
 
   /// A thread that acquires the lock, and holds it until `leave` is called.
   private final class Holder: Sendable {
-    /// The thread's number in /proc (proc(5)); 0 until it is about to acquire the lock.
-    private let id = Atomic(0)
+    private let thread = ObservedThread()
     private let hasEntered = Atomic(false)
     private let mayLeave = DispatchSemaphore(value: 0)
-    private let hasLeft = DispatchSemaphore(value: 0)
 
     init(_ side: Side, of shared: Shared) {
-      Thread.detachNewThread { [self] in
-        let name = Paths.resolved("/proc/thread-self")?.split(separator: "/").last
-        id.store(name.flatMap { Int($0) } ?? 0, ordering: .relaxed)
+      thread.start { [self] in
         shared.acquire(side)
         hasEntered.store(true, ordering: .releasing)
         mayLeave.wait()
         shared.release(side)
-        hasLeft.signal()
       }
     }
 
     var isInside: Bool { hasEntered.load(ordering: .acquiring) }
 
     /// Waits until the thread sleeps, and returns whether it does so without the lock.
-    func isKeptOut() -> Bool {
-      let sleeps = eventually {
-        let path = "/proc/self/task/\(id.load(ordering: .relaxed))/stat"
-        return (try? String(contentsOfFile: path, encoding: .utf8))?.contains(") S ") == true
-      }
-      return sleeps && !isInside
-    }
+    func isKeptOut() -> Bool { thread.eventuallySleeps() && !isInside }
 
     /// Waits until the thread has the lock, and makes it release it.
     func leave() throws {
       try #require(eventually { isInside })
       mayLeave.signal()
-      hasLeft.wait()
+      thread.join()
     }
   }
 
@@ -126,7 +120,7 @@ import Testing
     #expect(shared.state == 0)
   }
 
-  // MARK: The beginning of a turn
+  // MARK: The end of a hand-over
 
   @Test(arguments: Side.allCases)
   func aHeadThatFollowsTheOtherSideClearsItsFlag(side: Side) throws {
@@ -160,22 +154,49 @@ import Testing
     shared.setFlag(.writer)
     shared.release(.writer)
     shared.setFlag(.reader)
-    shared.lock.beginTurn(of: shared.queue(.writer))
+    shared.lock.finishHandOver(to: shared.queue(.writer))
     #expect(shared.state == ReaderWriterLock.writer | ReaderWriterLock.readerQueued)
   }
 
   // MARK: Joining
 
-  @Test func aReaderThatWaitedBehindTheHeadJoinsInSpiteOfAQueuedWriter() throws {
+  /// The ways in which a head can get the lock.
+  enum Acquisition {
+    case firstAttempt, retry, handOver
+  }
+
+  /// Passes the lock from a writer to the test's thread, which is the readers' head.
+  private func beginReadersTurn(by acquisition: Acquisition, wasFollower: Bool = false) {
+    if acquisition == .firstAttempt {
+      shared.release(.writer)
+    } else {
+      Thread.detachNewThread { [shared] in
+        _ = eventually { shared.isQueued(.reader) }
+        if acquisition == .handOver { return shared.release(.writer) }
+        // The writer clears the flag by rule 4, and leaves before the head runs.
+        shared.lock.state.store(0, ordering: .releasing)
+        shared.queue(.reader).wakeHead()
+      }
+    }
+    shared.acquireAsReadersHead(wasFollower: wasFollower)
+    let handOverCount = shared.queue(.reader).handOverCount.load(ordering: .relaxed)
+    #expect(handOverCount == (acquisition == .handOver ? 1 : 0))
+  }
+
+  @Test(arguments: [
+    (Acquisition.firstAttempt, false), (.retry, false), (.handOver, false), (.retry, true),
+    (.handOver, true),
+  ])
+  func aReaderThatWaitedBehindTheHeadJoinsInSpiteOfAQueuedWriter(
+    acquisition: Acquisition, headWasFollower: Bool
+  ) throws {
     shared.acquire(.writer)
     var follower: Holder?
     var writer: Holder?
     shared.queue(.reader).asHead {
-      shared.setFlag(.reader)
       follower = Holder(.reader, of: shared)
       #expect(follower?.isKeptOut() == true)
-      // This hands the lock over to the test's own thread, as a reader.
-      shared.release(.writer)
+      beginReadersTurn(by: acquisition, wasFollower: headWasFollower)
       writer = try? queued(.writer)
     }
     try #require(eventually { follower?.isInside == true || shared.isQueued(.reader) })
@@ -189,15 +210,32 @@ import Testing
     #expect(shared.state == 0)
   }
 
+  @Test func aReaderThatJoinsDoesNotAdmitANewReaderBehindIt() throws {
+    shared.acquire(.reader)
+    let writer = try queued(.writer)
+    var newReader: Holder?
+    shared.queue(.reader).asHead {
+      newReader = Holder(.reader, of: shared)
+      #expect(newReader?.isKeptOut() == true)
+      shared.acquireAsReadersHead(wasFollower: true)
+    }
+    try #require(eventually { newReader?.isInside == true || shared.isQueued(.reader) })
+    try #require(newReader?.isInside == false)
+    shared.release(.reader)
+    shared.release(.reader)
+    try writer.leave()
+    try newReader?.leave()
+    #expect(shared.state == 0)
+  }
+
   /// The readers have left by the time that the follower becomes the head.
   @Test func aReaderThatWaitedBehindTheHeadDoesNotJoinAWriter() throws {
     shared.acquire(.writer)
     var follower: Holder?
     shared.queue(.reader).asHead {
-      shared.setFlag(.reader)
       follower = Holder(.reader, of: shared)
       #expect(follower?.isKeptOut() == true)
-      shared.release(.writer)
+      beginReadersTurn(by: .handOver)
       shared.release(.reader)
       shared.acquire(.writer)
     }
