@@ -150,7 +150,7 @@ import Testing
     #expect(report.files.map(\.frameCount) == [0])
   }
 
-  @Test func manyThreadsShareSyncsAndLoseNothing() throws {
+  @Test func manyThreadsLoseNothing() throws {
     let options = Journal.Options(fileByteCountMax: 4_000)
     let journal = try open(options)
     DispatchQueue.concurrentPerform(iterations: 8) { thread in
