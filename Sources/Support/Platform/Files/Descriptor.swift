@@ -7,6 +7,10 @@ package enum Descriptor {
 
   package static func isPipe(_ descriptor: Int32) -> Bool { kind(of: descriptor) == S_IFIFO }
 
+  package static func isCharacterDevice(_ descriptor: Int32) -> Bool {
+    kind(of: descriptor) == S_IFCHR
+  }
+
   private static func kind(of descriptor: Int32) -> mode_t? {
     var status = stat()
     // SAFETY: `status` lives through the call.

@@ -69,6 +69,19 @@ import Testing
     #expect(result.status == 0 && result.output.isEmpty, "\(result)")
   }
 
+  @Test(.needsPython) func aClosedTerminalIsNotAnError() throws {
+    let script = """
+      import os, sys
+      reader, terminal = os.openpty()
+      os.dup2(terminal, 1)
+      os.close(reader)
+      os.execv(sys.argv[1], sys.argv[1:])
+      """
+    let result = try shell(#"python3 -c '\#(script)' "$0" \#(Self.run) --json result"#)
+    #expect(result.status == 0 && result.output.isEmpty, "\(result)")
+    #expect(try recordedStatus() == 0)
+  }
+
   /// The pipe is full at first, and is read only once the bench has exited or waits for it.
   @Test func aNonBlockingPipeGetsAllOfTheText() throws {
     let (process, pipe) = (Process(), Pipe())
