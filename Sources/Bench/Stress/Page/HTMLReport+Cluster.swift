@@ -43,6 +43,7 @@ extension HTMLReport {
     if links.count <= Self.listedLinkCountMax { rows += links }
     // Ways of losing or disturbing a message that never occurred get no column.
     let columns: [Int] = head.indices.filter { $0 < 4 || rows[0][$0] != "0" }
+      .filter { judgement.hasLoad || head[$0] != "per operation" }
     return HTML.table(columns.map { head[$0] }, rows.map { row in columns.map { row[$0] } })
   }
 

@@ -59,7 +59,7 @@ struct HTMLReport {
       ("maximum latency", latencies[2]),
       ("availability", judgement.availabilityText),
       ("errors", Quantity.grouped(figures.errorCount)),
-      ("node CPU per operation", figures.nodeTimeText ?? "unknown"),
+      ("node CPU per operation", judgement.hasLoad ? figures.nodeTimeText ?? "unknown" : nil),
       ("node peak memory", result.usage.peakMemoryByteCount.map(Quantity.size) ?? "unknown"),
     ]
     let cells: [String] = tiles.compactMap { name, value in

@@ -18,9 +18,12 @@ extension RunJudgement {
     return facts.compactMap { label, text in text.map { (label, $0) } }
   }
 
+  /// Whether the load had any operations; otherwise the summary and the page give no figure per operation.
+  var hasLoad: Bool { result.figures.operationCount > 0 }
+
   /// The share of the operations that succeeded; `nil` if there were none.
   var availabilityText: String? {
-    result.figures.operationCount > 0 ? Quantity.share(result.figures.availability) : nil
+    hasLoad ? Quantity.share(result.figures.availability) : nil
   }
 
   private var isCluster: Bool { result.options.nodeCount > 1 }
@@ -30,14 +33,15 @@ extension RunJudgement {
   private var bytes: String {
     let (sent, received) = (result.figures.requestByteCount, result.figures.replyByteCount)
     return "\(Quantity.size(sent)) to the \(nodes), "
-      + "\(Quantity.size(received)) from \(isCluster ? "them" : "it"), "
-      + "\((sent + received) / max(result.figures.operationCount, 1)) per operation"
+      + "\(Quantity.size(received)) from \(isCluster ? "them" : "it")"
+      + (hasLoad ? ", \((sent + received) / result.figures.operationCount) per operation" : "")
   }
 
   private var messages: String {
     // Without this count, the latencies of an open loop would look better than they are.
     let neverBegunCount = result.options.pacing == .even ? result.figures.neverBegunCount : 0
-    return "\(Quantity.fixed(result.figures.messagesPerOperation, digits: 2)) per operation, "
+    let share: String = Quantity.fixed(result.figures.messagesPerOperation, digits: 2)
+    return (hasLoad ? "\(share) per operation, " : "")
       + Quantity.counted(result.figures.timeoutCount, "timeout")
       + (neverBegunCount == 0
         ? "" : ", \(Quantity.grouped(neverBegunCount)) scheduled but not started")
@@ -56,8 +60,8 @@ extension RunJudgement {
     let counts = result.network.servers
     guard counts.sent > 0 || isCluster else { return nil }
     let share = Quantity.fixed(perOperation(counts) ?? 0, digits: 3)
-    return
-      "\(Quantity.grouped(counts.sent)) messages from nodes and services, \(share) per operation"
+    return "\(Quantity.grouped(counts.sent)) messages from nodes and services"
+      + (hasLoad ? ", \(share) per operation" : "")
       + (counts.linkFaultsText.map { "; \($0)" } ?? "")
   }
 
@@ -67,7 +71,7 @@ extension RunJudgement {
       result.figures.nodeTimeText.map { "\($0) per operation" } ?? "unknown time per operation"
     return "\(Quantity.fixed(result.usage.userSeconds, digits: 2)) s user and "
       + "\(Quantity.fixed(result.usage.systemSeconds, digits: 2)) s system, "
-      + "\(time), \(memory ?? "memory unknown")"
+      + (hasLoad ? "\(time), " : "") + (memory ?? "memory unknown")
   }
 
   private var usagePerNode: String? {
@@ -83,7 +87,7 @@ extension RunJudgement {
 
   private var busy: String {
     func percent(_ share: Double) -> String { "\(Quantity.clamped((share * 100).rounded())) %" }
-    guard result.figures.operationCount > 0 else { return "there was no load" }
+    guard hasLoad else { return "there was no load" }
     return "\(nodes) \(result.figures.nodeBusyShare.map(percent) ?? "unknown") and bench "
       + "\(percent(result.figures.benchBusyShare)) of a core during the load\(bound)"
   }

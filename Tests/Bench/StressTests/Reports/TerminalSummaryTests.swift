@@ -86,6 +86,25 @@ import Testing
     #expect(JSONResult.text(of: run.judgement).contains(#""availability":"#))
   }
 
+  /// The operations of the final phase are checked even if the load has none.
+  @Test(arguments: [0, 3], [0.5, nil])
+  func aRunWithoutOperationsHasNoFigurePerOperation(finalCount: Int, nodeSeconds: Double?) throws {
+    var run = try SampleRun.cluster()
+    let loadedPage = HTMLReport(judgement: run.judgement).html
+    #expect(loadedPage.contains(">per operation<") && loadedPage.contains("CPU per operation<"))
+
+    run.figures = SampleRun().figures
+    run.figures.nodeProcessorSeconds = nodeSeconds
+    run.operationCount = finalCount
+    let summary = TerminalSummary(judgement: run.judgement, columnCount: 200).text
+    for text in [summary, HTMLReport(judgement: run.judgement).html] {
+      #expect(!text.contains("per operation"))
+      #expect(text.contains("3 messages from nodes and services; 2 lost to partitions"))
+      #expect(text.contains("0.25 s system, 20.0 MB peak memory"))
+    }
+    #expect(JSONResult.text(of: run.judgement).contains(#""messages_per_operation":"#))
+  }
+
   @Test func factsVerdictAndReasonsAreShown() throws {
     var run = try SampleRun.failed()
     run.options.ratePerSecond = 500
