@@ -127,7 +127,7 @@ struct HuntResult {
     if trialCount == 0 { return start + "no trial was completed." }
     if kinds.isEmpty || !untested.isEmpty {
       let names: String = kinds.isEmpty ? "operation" : untested.joined(separator: " and no ")
-      return start + "no \(names) succeeded. A run without `hunt` shows the messages."
+      return start + "no \(names) succeeded. A run without `hunt` may show the messages."
         + (kinds.values.contains { $0.okCount > 0 }
           ? "" : " Nodes that are slow to elect a leader need a longer --time-limit.")
     }

@@ -108,6 +108,13 @@ struct HalfFinishedNodeTests {
     #expect(lastLines(strict).contains("Every generate request on n1 failed: 2 timed out."))
   }
 
+  /// A run does not show the messages of every failure, such as those with error 20.
+  @Test func aHuntThatCannotTestTheNodePromisesNoMessages() throws {
+    let (lenient, _) = try SimulatedRun(.uniqueIDs) { _, _ in .error(20) }.trials()
+    let text = hunt(lenient).text(columnCount: 1000)
+    #expect(text.contains("succeeded. A run without `hunt` may show the messages."), "\(text)")
+  }
+
   /// A fault that lasts for the whole run may explain the failures, but not why they began so early.
   @Test(
     arguments: cases.filter { [.noReply, .error(13)].contains($0.mistake) && $0.node == 1 },
