@@ -81,11 +81,7 @@ import Testing
   /// - Parameter grudge: the links of a partition that lasts for the whole run, as EDN.
   private func explainFailedPolls(nodes: String, grudge: String? = nil) throws -> String {
     var writer = try StoreWriter(concurrency: 2)
-    for value in grudge.map({ [":one", "[:isolated \($0)]"] }) ?? [] {
-      writer.history.append(
-        "{:index \(writer.history.count), :time 1, :type :info, :process :nemesis, "
-          + ":f :start-partition, :value \(value)}")
-    }
+    if let grudge { writer.startPartition(grudge) }
     for index in 0..<3 {
       let (offset, process) = (Int64(index), 1 + 2 * index)
       writer.append(.send("9", offset + 1, at: offset, by: process))
@@ -312,6 +308,39 @@ import Testing
     #expect(comparison.verdict == .unknown)
     #expect(comparison.reasons == ["The test did not begin."])
     #expect(comparison.maelstrom.contains("Expected node n0 to respond"))
+  }
+
+  @Test(arguments: [false, true], [false, true])
+  func aNodeWithoutOutputProbablyExitedIfAnotherDidBeforeItsInitOK(
+    hasExited: Bool, hasReplied: Bool
+  ) throws {
+    var writer = try StoreWriter()
+    let reply: TestValue.Members = [("type", .string("init_ok")), ("in_reply_to", .integer(1))]
+    writer.setUp("init", reply: hasReplied ? reply : nil)
+    writer.appendUnansweredInit(to: "n1", from: "c1")
+    let exit = "clojure.lang.ExceptionInfo: Node n0 crashed with exit status 1. Before crashing\n"
+    let run = try writer.read(log: Self.crash + (hasExited ? exit : ""), hasHistory: false)
+    #expect(run.diagnostics.contains { $0.kind.rawValue == "node-ended" } == hasExited)
+    let cause = try #require(run.diagnostics.first { $0.kind.rawValue == "not-started" }).cause
+    if hasExited, !hasReplied {
+      #expect(cause.hasPrefix("The node probably exited too") && cause.contains("node-logs"))
+    } else {
+      #expect(cause.hasPrefix("stdout is not flushed"))
+    }
+  }
+
+  /// Without a journal, no message is known to have arrived.
+  @Test(arguments: [false, true])
+  func onlyAPartitionMakesTheCauseOfAWrongSumAPossibility(hasPartition: Bool) throws {
+    var writer = try StoreWriter(concurrency: 2)
+    if hasPartition { writer.startPartition(#"{"n1" #{"n0"}}"#) }
+    writer.append(.init(name: "add", value: "-4", exchanges: []))
+    writer.append(
+      .init(process: 1, name: "read", result: "0", options: ", :final? true", exchanges: []))
+    writer.removeJournal()
+    let text = try explain(writer, nodes: #""n0" "n1""#, workload: "pn-counter")
+    let start = hasPartition ? "Possibly the" : "The"
+    #expect(text.contains("\(start) node ignores negative deltas"), "\(text)")
   }
 
   @Test func aNodeThatCannotBeStartedIsExplained() throws {

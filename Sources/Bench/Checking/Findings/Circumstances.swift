@@ -24,6 +24,8 @@ package struct Circumstances: OptionSet, Sendable {
   package static let restarts: Circumstances = .init(rawValue: 1 << 6)
   /// There were several nodes, and none sent a message to another node or to a service.
   package static let silence: Circumstances = .init(rawValue: 1 << 7)
+  /// A fault can account for `lostMessages`, which may otherwise only have been in flight when the run ended.
+  package static let droppedMessages: Circumstances = .init(rawValue: 1 << 8)
 
   /// What is assumed of a run whose history and network are unknown.
   package static let all: Circumstances = [

@@ -10,12 +10,15 @@ extension MessageExplainer {
   ///
   /// - Parameters:
   ///   - hasLosses: whether any message may have been lost; the log may lack the middle of a long run.
+  ///   - hasDrops: whether a fault can account for such a loss.
   ///   - isSilent: whether there were several nodes, and none sent anything but replies to clients.
   package func review(
-    _ judgement: inout Judgement, faults: [InjectedFault], hasLosses: Bool, isSilent: Bool
+    _ judgement: inout Judgement, faults: [InjectedFault], hasLosses: Bool, hasDrops: Bool,
+    isSilent: Bool
   ) {
     var conditions: RunConditions = networkConditions(hasLosses: hasLosses)
     if hasLosses { conditions.circumstances.insert(.lostMessages) }
+    if hasDrops { conditions.circumstances.insert(.droppedMessages) }
     if hasServiceWrites { conditions.circumstances.insert(.services) }
     if isSilent { conditions.circumstances.insert(.silence) }
     for fault in faults {

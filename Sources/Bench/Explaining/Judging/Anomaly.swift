@@ -47,7 +47,7 @@ package struct Anomaly: Sendable {
     let known: String? = explanations.lazy.compactMap(\.cause).first
     let causes: [Cause] = possibleCauses
     if causes.isEmpty { return known ?? "The history does not show the cause." }
-    let isShown: Bool = causes.allSatisfy { $0.isProven || $0.isConclusive }
+    let isShown: Bool = causes.allSatisfy { $0.isProven || $0.isConclusive(in: circumstances) }
     let list: String = causes.map(\.text).joined(separator: "; or ")
     let text: String = isShown ? "\(list)." : "possibly \(list)."
     if let known { return "\(known) In other examples, \(text)" }

@@ -76,7 +76,7 @@ struct RunJudgement: Sendable {
       let counts: MessageCounts = result.network.servers
       explainer().review(
         &check, faults: result.injectedFaults, hasLosses: counts.hasLosses,
-        isSilent: result.options.nodeCount > 1 && counts.sent == 0)
+        hasDrops: counts.hasLosses, isSilent: result.options.nodeCount > 1 && counts.sent == 0)
     }
     self.init(
       check, of: result, operationCount: record.workload.operationCount(),

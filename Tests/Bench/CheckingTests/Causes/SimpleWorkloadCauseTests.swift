@@ -119,6 +119,24 @@ struct SimpleWorkloadCauseTests {
     #expect(sums(7, 6).followOns == ["not-converged": wrong])
   }
 
+  /// The only add reaches n1 but not n2, as in a run that a hunt has shrunk.
+  @Test(
+    arguments: [(4, "its own clients"), (-4, "negative deltas")] as [(Int64, String)],
+    [([.lostMessages, .droppedMessages], "not sent again"), ([.restarts], "killed")]
+      as [(Circumstances, String)])
+  func aSumThatAFaultCanExplainProvesNoCause(
+    add: (delta: Int64, cause: String), fault: (network: Circumstances, cause: String)
+  ) throws {
+    let judgement = CounterRun().add(0, add.delta).read(0, add.delta, isFinal: true)
+      .read(1, add.delta, isFinal: true).read(2, 0, isFinal: true).judge()
+    func cause(_ network: Circumstances) throws -> String {
+      try #require(CauseCase("wrong-final-read", judgement, network).anomaly).cause
+    }
+    let text = try cause(fault.network)
+    #expect(text.hasPrefix("Possibly") && text.contains(add.cause) && text.contains(fault.cause))
+    #expect(try cause([]).hasPrefix("The node") && cause([]).hasSuffix("\(add.cause)."))
+  }
+
   @Test func sets() {
     let (forwarded, wait) = ("not forwarded", "--recovery")
     let remote = SetRun().add(0).read(0, [0]).read(1, []).judge()

@@ -67,6 +67,20 @@ struct StoreWriter {
     if let reply { appendMessage(reply, to: receiver) }
   }
 
+  /// Appends an `init` for another node, which does not reply.
+  mutating func appendUnansweredInit(to node: String, from client: String) {
+    message(0, client, node, [("type", .string("init")), ("msg_id", .integer(1))])
+  }
+
+  /// Starts a partition that lasts for the whole run; `grudge` has its links, as EDN.
+  mutating func startPartition(_ grudge: String) {
+    for value in [":one", "[:isolated \(grudge)]"] {
+      history.append(
+        "{:index \(history.count), :time 1, :type :info, :process :nemesis, "
+          + ":f :start-partition, :value \(value)}")
+    }
+  }
+
   /// Appends a message from n0.
   mutating func appendMessage(_ body: TestValue.Members, to receiver: String) {
     message(concurrency, "n0", receiver, body, receiver: 0)

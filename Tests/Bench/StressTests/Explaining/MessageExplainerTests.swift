@@ -129,7 +129,8 @@ private struct StoredLines: RecordedLines {
     var judgement = history.judge()
     MessageExplainer(
       log, between: EndpointNumbers(nodeCount: 2), requests: StoredLines(), replies: StoredLines()
-    ).review(&judgement, faults: [], hasLosses: fate != .arrived, isSilent: false)
+    ).review(
+      &judgement, faults: [], hasLosses: fate != .arrived, hasDrops: false, isSilent: false)
     #expect(judgement.tolerated.isEmpty == (fate != .arrived))
   }
 
@@ -144,7 +145,7 @@ private struct StoredLines: RecordedLines {
       anomalies: [Anomaly(kind: KafkaAnomaly.duplicate, count: 1, explanations: [])], counts: [],
       names: [])
     MessageExplainer(log, between: endpoints, requests: stored, replies: stored)
-      .review(&judgement, faults: [], hasLosses: false, isSilent: false)
+      .review(&judgement, faults: [], hasLosses: false, hasDrops: false, isSilent: false)
     #expect(judgement.anomalies[0].circumstances.contains(.services) == (type == "cas"))
   }
 

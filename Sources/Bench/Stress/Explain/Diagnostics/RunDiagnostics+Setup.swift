@@ -4,10 +4,6 @@ import MKMaelstromStore
 import MKPlatform
 
 extension RunDiagnostics {
-  static let causeOfNoOutput: String =
-    "stdout is not flushed after each line, which most languages need for a pipe; or a line has no "
-    + "newline; or the node does not read stdin or has no handler for the request."
-
   /// If the load never began, returns the nodes that did not answer `init` or `topology` properly.
   ///
   /// - Parameter explainedNodes: the nodes whose silence has another explanation.
@@ -19,9 +15,23 @@ extension RunDiagnostics {
       return anomaly(.notStarted, found)
     }
     let isUnanswered: Bool = crash.contains("to respond to an init message")
-    let cause: String? = isUnanswered ? Self.causeOfNoOutput : Self.cause(ofCrash: crash)
+    let cause: String? = isUnanswered ? causeOfNoOutput : Self.cause(ofCrash: crash)
     let example: Example = Example(summary: "Maelstrom says: \(crash)", cause: cause)
     return anomaly(isUnanswered ? .notStarted : .testCrashed, [example])
+  }
+
+  /// Why a node wrote nothing; all nodes run the same program, so they usually fail to start in the same way.
+  private var causeOfNoOutput: String {
+    if exitedNodes.allSatisfy(wasInitialized) {
+      return "stdout is not flushed after each line, which most languages need for a pipe; or a "
+        + "line has no newline; or the node does not read stdin or has no handler for the request."
+    }
+    return "The node probably exited too: Maelstrom reports only one node that exited. See each "
+      + "node's stderr in the run's folder node-logs."
+  }
+
+  private func wasInitialized(_ node: NameNumber) -> Bool {
+    journal.setups.contains { $0.node == node && $0.answeredAt != nil && !$0.isError }
   }
 
   /// Returns the cause if Java could not start the node's program; `error` is the errno of exec(2).
@@ -59,7 +69,7 @@ extension RunDiagnostics {
       summary: start + (hasOutput ? "." : ", and wrote nothing to stdout."),
       lines: [request(call, "no answer")],
       cause: hasOutput
-        ? "\(type) has no handler, or its handler waits for something." : Self.causeOfNoOutput)
+        ? "\(type) has no handler, or its handler waits for something." : causeOfNoOutput)
   }
 
   /// Finds a message that was meant as the reply to a request, but has a wrong `dest` or `in_reply_to`.

@@ -72,7 +72,7 @@ struct RunDiagnostics {
 
   // MARK: Nodes that exited
 
-  private var exitedNodes: [NameNumber] { (log?.exits ?? []).map { number(of: $0.node) } }
+  var exitedNodes: [NameNumber] { (log?.exits ?? []).map { number(of: $0.node) } }
 
   private func exitAnomalies() -> [Anomaly] {
     let examples: [Example] = (log?.exits ?? []).map { node, status in
