@@ -11,7 +11,8 @@ public struct SimulationFailure: Error, CustomStringConvertible {
 
   /// A description of the failure, its time, and how to reproduce it.
   public var description: String {
-    "seed \(seed), after \(time): \(cause) (SEED=\(seed) in the environment repeats it)"
+    "seed \(seed), after \(time): \(cause) (SEED=\(seed) in the environment repeats it). "
+      + "It may not repeat if the code starts a plain Task, or iterates over a Dictionary or a Set."
   }
 }
 

@@ -23,7 +23,8 @@ import MKPlatform
 ///     }
 ///
 /// The simulation runs in one process and in virtual time, so idle periods cost nothing. Code that a program
-/// runs on other threads or in detached tasks is not simulated.
+/// runs on other threads is not simulated, and a plain `Task` may run there. Start background work with
+/// `node.after(.zero)`. The seed does not determine the order of a `Dictionary` or a `Set`.
 public final class Network {
   /// The seed from which all randomness in the simulation derives.
   public let seed: UInt64

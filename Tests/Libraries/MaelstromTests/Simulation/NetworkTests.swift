@@ -179,6 +179,14 @@ import Testing
     }
   }
 
+  @Test func aFailureSaysWhyItsSeedMayNotRepeatIt() {
+    let cause = UnmetRequirement(description: "wrong")
+    let text = SimulationFailure(seed: 3, time: .seconds(2), cause: cause).description
+    #expect(
+      text.hasPrefix("seed 3, after 2.0 seconds: wrong (SEED=3 in the environment repeats it)"))
+    #expect(text.contains("plain Task") && text.contains("Dictionary or a Set"))
+  }
+
   @Test func eventsAreOrderedByTimeAndThenByInsertion() {
     var random = SeededGenerator()
     var queue = EventQueue<Int>()
