@@ -4,7 +4,9 @@
 // endless task.
 //
 // From then on, until the queue is empty again, each message and timer is followed by one slice of jobs, which
-// is enough for a short handler. The pipeline treats the remaining jobs like a timer that is due.
+// is about 128 calls of an actor or 85 yields, and enough for a short handler. The pipeline treats the remaining
+// jobs like a timer that is due. Longer handlers accumulate, so they can keep the queue from becoming empty after
+// the task that exceeded the limit has ended.
 //
 // The clock of a simulation stands still while jobs run. Only the counts apply there, so it stays deterministic.
 
@@ -13,7 +15,12 @@ import MKPlatform
 /// Decides how many jobs a node runs after a message or a timer.
 struct JobLimiter {
   /// Jobs count as endless after this many slices, which are 262,144 rounds, or after the time below.
+  ///
+  /// That is about 130,000 calls of an actor or 87,000 yields. A small count would make ordinary handlers interleave.
   private static var finiteSliceCountMax: Int { 1_024 }
+  /// This is well below a client's timeout of five seconds, and includes any time for which the process is stopped.
+  ///
+  /// It counts from the end of the first slice, and is checked only between slices, so slow steps can far exceed it.
   private static var finiteNanosecondsMax: UInt64 { 1_000_000_000 }
   /// The time for slices within one batch of messages or timers, after which the rest of it gets none.
   ///

@@ -173,7 +173,8 @@ public actor Node {
   /// Writes a line to standard error, which Maelstrom saves as the node's log.
   ///
   /// The node does not wait for a full pipe or socket. There, a line may be dropped, and one of more than 4,096
-  /// bytes may be truncated, or mixed with the lines of other processes. A file or a terminal gets one write.
+  /// bytes may be truncated, or mixed with the lines of other processes. A file or a terminal gets a line in one
+  /// write. Lines are dropped while a terminal is stopped, but one whose reader has stalled can block the node.
   public func writeLog(_ line: String) {
     output.logLines.append(line)
   }

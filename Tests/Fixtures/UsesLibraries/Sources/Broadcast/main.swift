@@ -9,8 +9,8 @@ func program(_ node: isolated Node) {
     if !messages.contains(value) {
       messages.append(value)
       for peer in node.peers where peer != message.source {
-        _ = Task {
-          try await node.call("broadcast", ["message": value], to: peer, retry: .idempotent())
+        node.after(.zero) {
+          _ = try await node.call("broadcast", ["message": value], to: peer, retry: .idempotent())
         }
       }
     }
