@@ -330,16 +330,17 @@ import Testing
   }
 
   /// Without a journal, no message is known to have arrived.
-  @Test(arguments: [false, true])
-  func onlyAPartitionMakesTheCauseOfAWrongSumAPossibility(hasPartition: Bool) throws {
+  @Test(
+    arguments: [(nil, "The"), ("{}", "The"), (#"{"n1" #{"n0"}}"#, "Possibly the")]
+      as [(String?, String)])
+  func onlyABlockedLinkMakesTheCauseOfAWrongSumAPossibility(grudge: String?, start: String) throws {
     var writer = try StoreWriter(concurrency: 2)
-    if hasPartition { writer.startPartition(#"{"n1" #{"n0"}}"#) }
+    if let grudge { writer.startPartition(grudge) }
     writer.append(.init(name: "add", value: "-4", exchanges: []))
     writer.append(
       .init(process: 1, name: "read", result: "0", options: ", :final? true", exchanges: []))
     writer.removeJournal()
     let text = try explain(writer, nodes: #""n0" "n1""#, workload: "pn-counter")
-    let start = hasPartition ? "Possibly the" : "The"
     #expect(text.contains("\(start) node ignores negative deltas"), "\(text)")
   }
 
