@@ -240,11 +240,3 @@ import Testing
     #expect(inspection.files.last?.nextFrameNumber == 9)
   }
 }
-
-extension SimulatedDisk {
-  fileprivate var journalFiles: [(path: String, index: Int)] {
-    cachedNames.compactMap { path, entry in
-      if case .file(let index) = entry, path.hasSuffix(".journal") { (path, index) } else { nil }
-    }.sorted { $0.path < $1.path }
-  }
-}

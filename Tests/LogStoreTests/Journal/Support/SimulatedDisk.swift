@@ -47,6 +47,13 @@ struct SimulatedDisk {
   var cachedNames = ["data": Entry.directory]
   var pendingNames: [NameChange] = []
 
+  /// The journal's files in order, each with its index in `files`.
+  var journalFiles: [(path: String, index: Int)] {
+    cachedNames.compactMap { path, entry in
+      if case .file(let index) = entry, path.hasSuffix(".journal") { (path, index) } else { nil }
+    }.sorted { $0.path < $1.path }
+  }
+
   // MARK: Operations
 
   /// Changes the bytes of `range`, or the size, so that reads return `content`.
