@@ -5,7 +5,8 @@ import MKLibc
 /// It is a pthread mutex with priority inheritance. Linux hands such a mutex directly to a waiting thread, in
 /// the order of arrival among threads of equal priority. Swift's `Mutex` promises no order.
 ///
-/// On other systems, and where the attribute is refused, it guarantees only mutual exclusion.
+/// On other systems, and where Linux lacks priority inheritance, it guarantees only mutual exclusion. A sandbox
+/// that forbids the futex calls for priority inheritance can end the process, or break the exclusion.
 @safe
 struct FairMutex: ~Copyable, @unchecked Sendable {
   /// This is heap-allocated, because a pthread object must have a stable address.
@@ -17,7 +18,7 @@ struct FairMutex: ~Copyable, @unchecked Sendable {
     // initialised before it is shared.
     unsafe pthread_mutexattr_init(&attributes)
     defer { unsafe pthread_mutexattr_destroy(&attributes) }
-    // Either of the next two calls can refuse priority inheritance. The result is then an ordinary mutex.
+    // If the system lacks priority inheritance, one of the next two calls fails, and the mutex is an ordinary one.
     unsafe pthread_mutexattr_setprotocol(&attributes, Int32(PTHREAD_PRIO_INHERIT))
     if unsafe pthread_mutex_init(mutex, &attributes) != 0 { unsafe pthread_mutex_init(mutex, nil) }
   }
