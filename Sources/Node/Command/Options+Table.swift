@@ -58,8 +58,9 @@ extension Options {
     .value(
       "--reply-deadline", "S", .options,
       """
-      drop a reply that cannot be written within S seconds of reading its request; Maelstrom stops
-      reading from a node that replies after the client's timeout of 5 seconds (default: never)
+      drop a reply that cannot be written within S seconds of reading its request, or whose request
+      has waited through a pause of S seconds (at least 1); Maelstrom stops reading from a node that
+      replies after the client's timeout of 5 seconds (default: never)
       """, .number(0.001...86_400, of: "seconds"), \.replyDeadline),
     .value(
       "--threads", "N", .options,

@@ -43,6 +43,38 @@ import Testing
     }
   }
 
+  /// The backlog is larger than a pipe, so it also starts the second worker.
+  @Test func requestsThatWaitedThroughAPauseGetNoReply() throws {
+    try repeatingAfterStalls {
+      let node = try NodeProcess(["--reply-deadline", "1", "--threads", "2"])
+      var start = StallDetector(seconds: 0.7)
+      try node.write(initLine() + "\n")
+      _ = node.isReadable(within: 1)
+      try start.check()
+      #expect(try node.readLine() == initReply)
+
+      node.send(SIGSTOP)
+      try #require(waitpid(node.id, nil, WUNTRACED) == node.id)
+      let backlog = (0..<20).map { Turn.send(letters(10_000), at: $0) }.requests
+      let writtenCount = try node.write(Array(backlog.utf8), until: .now + 1.1)
+      try #require(writtenCount < backlog.utf8.count)
+      let rest = backlog.dropFirst(writtenCount)
+      var resumption = StallDetector(seconds: 0.5)
+      node.send(SIGCONT)
+      try node.feed(rest)
+      try #require(eventually { node.isIdle })
+      try resumption.check()
+
+      var end = StallDetector(seconds: 0.9)
+      usleep(500_000)
+      let send = Turn.send("1", at: 20)
+      let replies = try node.exchange(send.requestLine().utf8)
+      try end.check()
+      #expect(replies == [send.replyLine()])
+      #expect(try node.end().contains("dropped replies that a pause"))
+    }
+  }
+
   // MARK: Ends of input and output
 
   @Test(arguments: ["", "\n", "\r\n"])

@@ -7,6 +7,8 @@ public struct NodeOptions: Sendable {
   ///
   /// Maelstrom's clients time out after five seconds, and Maelstrom stops reading the output of a node that
   /// replies later. Replies to other nodes are always sent, however late.
+  ///
+  /// The time counts from the read of the request, so it does not cover requests that arrive during a pause.
   public var clientTimeout = Duration.milliseconds(4_500)
 
   /// Whether the node sends messages immediately after `init`, instead of buffering them.

@@ -21,6 +21,11 @@ package protocol Host: AnyObject, Sendable {
   func write(_ bytes: RawSpan, with borrowed: BorrowedBytes, before deadline: Instant?)
     -> OutputOutcome
 
+  /// When the latest write ended whose output was full at its deadline; 0 if there was none.
+  ///
+  /// Any thread may read it.
+  var outputBlockedUntil: Instant { get }
+
   /// Ends the input, so that a blocked read and all later reads return `.ended`.
   ///
   /// Any thread may call it.
@@ -42,6 +47,9 @@ package protocol Host: AnyObject, Sendable {
 }
 
 extension Host {
+  /// The default for a host whose writes never block.
+  package var outputBlockedUntil: Instant { 0 }
+
   /// Copies the borrowed bytes into the text, and writes the result.
   package func write(
     _ bytes: RawSpan, with borrowed: BorrowedBytes, before deadline: Instant?
@@ -74,7 +82,7 @@ package enum InputOutcome: Equatable, Sendable {
 @usableFromInline
 package enum OutputOutcome: Equatable, Sendable {
   case written
-  /// The last lines were dropped, because the reader had not accepted them by the deadline.
+  /// The last lines were dropped, because they had not been written by the deadline.
   case late(lineCount: Int)
   /// The reader has closed its end.
   case closed

@@ -60,6 +60,8 @@ package struct PipelineOptions: Sendable {
   /// The lines of one read are executed and persisted together.
   package var readByteCount = LineFramer.defaultReadByteCount
   /// The number of seconds after which a reply that the reader has not accepted is dropped; nil for no limit.
+  ///
+  /// Input that has waited through a stall of this length gets no reply either; see `InputAge`.
   package var replyDeadline: Double?
   /// The maximum number of threads for bulk input: 1 or 2.
   package var threadCountMax = 1

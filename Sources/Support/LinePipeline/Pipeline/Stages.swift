@@ -20,6 +20,8 @@ final class Stages: Sendable {
     var unfinishedLine = UnfinishedLine()
     /// When the next timer is due; nil if none is set.
     var deadline: Instant?
+    /// Used only if replies have a deadline.
+    var inputAge: InputAge = InputAge()
     var workerCount = 1
     var hasTriedSecondWorker = false
     /// Why the pipeline has ended; nil while it runs.

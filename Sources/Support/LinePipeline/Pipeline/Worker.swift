@@ -85,8 +85,12 @@ package struct Worker: ~Copyable {
       if let end { return .ended(end) }
     }
     let hasFiredTimers: Bool = timerDeadline != nil && fireDueTimers()
-    let outcome: LineFramer.Outcome = input.readAndFrame(from: host, before: timerDeadline)
-    startReplyDeadline()
+    let outcome: LineFramer.Outcome =
+      if let seconds: Double = stages.options.replyDeadline {
+        readAndStartReplyDeadline(seconds: seconds)
+      } else {
+        input.readAndFrame(from: host, before: timerDeadline)
+      }
     guard case .filled = outcome, input.completeByteCount < Self.sharedByteCountMin else {
       return finishTurnSlowly(after: outcome, hasFiredTimers: hasFiredTimers)
     }
@@ -311,7 +315,24 @@ package struct Worker: ~Copyable {
 
   // MARK: Time
 
-  /// Starts the reply deadline for the input that has just arrived.
+  /// Reads once, and starts the reply deadline for that input.
+  @inline(never)
+  private mutating func readAndStartReplyDeadline(seconds: Double) -> LineFramer.Outcome {
+    stages.reading.use(with: ticket) { reading in
+      let limit: Instant = reading.inputAge.readDeadline(at: host.now, timer: timerDeadline)
+      let outcome: LineFramer.Outcome = input.readAndFrame(from: host, before: limit)
+      if case .nothing = outcome {
+        // The clock may be far beyond the limit, if the process was paused after the read had returned.
+        reading.inputAge.recordNoInput(at: min(limit, host.now))
+      } else {
+        replyDeadline = reading.inputAge.recordInput(
+          at: host.now, replySeconds: seconds, outputBlockedUntil: host.outputBlockedUntil)
+      }
+      return outcome
+    }
+  }
+
+  /// Starts the reply deadline for lines that answer no input.
   @inline(__always)
   private mutating func startReplyDeadline() {
     guard let seconds = stages.options.replyDeadline else { return }

@@ -130,6 +130,9 @@ package final class ProcessHost: Host {
     unsafe output.write(bytes, with: borrowed, before: deadline)
   }
 
+  // SAFETY: `blockedUntil` reads only an atomic value, so it may run beside a write.
+  package var outputBlockedUntil: Instant { unsafe output.blockedUntil }
+
   package func endInput() {
     Signals.endInput()
   }

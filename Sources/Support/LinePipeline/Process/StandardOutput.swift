@@ -1,5 +1,6 @@
 import MKLibc
 import MKPlatform
+import Synchronization
 
 /// Writes complete lines, in order, to standard output or another descriptor.
 package final class StandardOutput {
@@ -12,6 +13,12 @@ package final class StandardOutput {
   private var isPipeEnlarged = false
   /// The reader's last progress; nil until a signal has ended the input.
   private var lastProgress: Progress?
+  private let blockedUntilNanoseconds: Atomic<UInt64> = Atomic(0)
+
+  /// When the latest write ended whose output was full at its deadline; 0 if there was none.
+  var blockedUntil: Instant {
+    Instant(nanoseconds: blockedUntilNanoseconds.load(ordering: .relaxed))
+  }
 
   init(descriptor: Int32 = STDOUT_FILENO) {
     self.descriptor = descriptor
@@ -52,6 +59,7 @@ package final class StandardOutput {
     var end = bytes.byteCount
     var start = start
     var lateLineCount = 0
+    var wasBlocked: Bool = false
     while start < end {
       var blockByteCount = min(end - start, writeByteCountMax)
       if let instant = deadline {
@@ -61,6 +69,8 @@ package final class StandardOutput {
           end = Self.endOfLine(at: start, of: bytes)
           lateLineCount = LineFeed.count(in: bytes, from: end)
           deadline = nil
+          // A deadline also passes during a pause of the process, but the reader then empties the pipe.
+          wasBlocked = !Descriptor.wait(descriptor, for: POLLOUT, timeout: 0)
           continue
         }
         guard Descriptor.wait(descriptor, for: POLLOUT, timeout: timeout) else {
@@ -76,6 +86,9 @@ package final class StandardOutput {
       } catch {
         if let outcome = outcome(of: error) { return outcome }
       }
+    }
+    if wasBlocked {
+      blockedUntilNanoseconds.store(MonotonicClock.now.nanoseconds, ordering: .relaxed)
     }
     return lateLineCount == 0 ? .written : .late(lineCount: lateLineCount)
   }

@@ -1,6 +1,6 @@
 import FastJSON
 
-/// Why a line is dropped: an input line cannot be answered, or replies were not read in time.
+/// Why a line is dropped: an input line cannot be answered, or replies are late.
 @usableFromInline
 package enum LineProblem: Error, Equatable, Sendable {
   /// The line is longer than the limit, in bytes.
@@ -13,7 +13,7 @@ package enum LineProblem: Error, Equatable, Sendable {
   case noSource
   /// The message arrived before `init` and has no `dest` to use as the reply's `src`.
   case noDestinationBeforeInit
-  /// The reader did not accept this many of the node's output lines before the deadline.
+  /// This many of the node's output lines missed their deadline, because of the node or of its reader.
   case replyDeadlineExceeded(lineCount: Int)
   /// The message is from another node and cannot be used.
   case unusableMessage(reason: String)
@@ -30,7 +30,8 @@ extension LineProblem: CustomStringConvertible {
     case .noDestinationBeforeInit:
       "dropped a message before \"init\" that names no node in \"dest\""
     case .replyDeadlineExceeded(let lineCount):
-      "dropped replies that were not read in time: \(lineCount)"
+      "dropped replies that a pause or a stall had delayed, or "
+        + "replies that were not read in time: \(lineCount)"
     case .unusableMessage(let reason): "dropped a message from another node: \(reason)"
     }
   }

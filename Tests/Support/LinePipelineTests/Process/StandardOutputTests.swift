@@ -88,6 +88,19 @@ import Testing
     #expect(reader.finish() == [])
   }
 
+  @Test(arguments: [true, false]) func onlyAFullOutputCountsAsBlocked(isFull: Bool) throws {
+    let pipe = try PipeEnds()
+    defer { for end in [pipe.readEnd, pipe.writeEnd] { close(end) } }
+    _ = fcntl(pipe.writeEnd, F_SETFL, O_NONBLOCK)
+    let lines = Self.lines(100)
+    while isFull, Foundation.write(pipe.writeEnd, lines, lines.count) > 0 {}
+    let output = StandardOutput(descriptor: pipe.writeEnd)
+    let deadline = MonotonicClock.now
+    let outcome = output.write(lines.bytes, before: deadline)
+    #expect(outcome == .late(lineCount: 100))
+    #expect((output.blockedUntil >= deadline) == isFull)
+  }
+
   @Test func nothingIsWrittenOfNothing() {
     #expect(write([], to: -1) == .written)
   }
