@@ -130,7 +130,7 @@ package.targets += [
   tests("Tests/Libraries/FastJSONCodingTests", ["FastJSONCoding", "FastJSONFoundation"]),
   tests("Tests/Libraries/MaelstromTests", ["Maelstrom"]),
   tests("Tests/Examples/ChallengesTests", ["MKChallenges", "MKChecking", "MKExplaining"]),
-  tests("Tests/Bench/StressTests", ["MKStress", "MKChallenges", "FaultyNode"]),
+  tests("Tests/Bench/StressTests", ["MKStress", "MKChallenges", "FaultyNode", "MKProxyNode"]),
   tests("Tests/Bench/DrivingTests", ["MKDriving"]),
   tests("Tests/Bench/ClusterTests", ["MKCluster", "FaultyNode"]),
   tests("Tests/Bench/CheckingTests", ["MKChecking", "MKExplaining"]),
@@ -142,6 +142,8 @@ package.targets += [
   .target(name: "TestSupport", dependencies: ["MKPlatform"], path: "Tests/TestSupport"),
   .executableTarget(
     name: "FaultyNode", dependencies: ["MKLibc", "MKPlatform"], path: "Tests/Bench/FaultyNode"),
+  .executableTarget(
+    name: "MKProxyNode", dependencies: ["Maelstrom"], path: "Tests/Bench/ProxyNode"),
 ]
 
 if Context.environment["BENCH"] != nil {

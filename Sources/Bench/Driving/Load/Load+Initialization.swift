@@ -44,6 +44,8 @@ extension Load {
     initializations[node] = Initialization(client: client, standing: .underWay, unansweredAt: now)
     let names = nodes.all.map { "\"\($0)\"" }
     let members = "\"node_id\":\(names[node]),\"node_ids\":[\(names.joined(separator: ","))]"
+    // Nodes recognise a restart by such an `id`. Maelstrom always reaches it, because it also numbers `init_ok`.
+    if phase != .initial { router.skipIDs(below: 2 * nodes.count) }
     send(to: node, "init", members, from: client)
   }
 

@@ -25,6 +25,11 @@ struct RequestWriter: Sendable {
     buffer.append(middle.bytes)
   }
 
+  /// Gives the following lines at least this `id`.
+  mutating func skipIDs(below id: Int) {
+    nextID = max(nextID, id)
+  }
+
   /// Begins a line with its `id`; the caller appends the other members.
   mutating func appendID(to buffer: inout ByteBuffer) {
     buffer.append("{\"id\":")

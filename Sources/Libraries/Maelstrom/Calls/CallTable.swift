@@ -36,10 +36,23 @@ final class PendingCall {
 
 /// The pending calls of a node, indexed by `msg_id`.
 struct CallTable {
+  /// The distance between the first numbers for two consecutive `id`s of `init`.
+  ///
+  /// With an `id` of 32 bits, the numbers stay below 2⁵³, so a peer that reads them as doubles returns them exactly.
+  private static let numberCountPerID: Int = 1_000_000
+
   private var calls: [Int: PendingCall] = [:]
   private var lastNumber = 0
 
-  /// Allocates the next `msg_id`, starting at 1, and registers the call under it.
+  /// Skips the numbers that the node may have used before a restart, because replies to them can still arrive.
+  ///
+  /// Maelstrom numbers all messages of a test in `id`. The first start takes two messages for each node, so a
+  /// higher `id` of `init` shows a restart, and exceeds that of every earlier start.
+  mutating func skipEarlierNumbers(initID: UInt32, nodeCount: Int) {
+    if initID >= 2 * nodeCount { lastNumber += Int(initID) * Self.numberCountPerID }
+  }
+
+  /// Allocates the next `msg_id`, and registers the call under it.
   mutating func makeNumber(for call: PendingCall) -> Int {
     lastNumber += 1
     calls[lastNumber] = call

@@ -69,7 +69,7 @@ extension Node {
       body: state.body.reused(for: lines.extracting(parts.body)), members: parts.members,
       messageID: parts.messageID, time: now)
     guard message.type != "init" else {
-      initialize(message, &outbox, at: parts.source.slice.start)
+      initialize(message, &outbox, at: parts.source.slice.start, of: lines)
       return
     }
     guard !linePrefix.isEmpty else {
@@ -132,8 +132,15 @@ extension Node {
     let node_ids: [String]
   }
 
+  /// The part of the envelope of `init` that shows a restart.
+  private struct InitEnvelope: Decodable {
+    let id: UInt32
+  }
+
   /// Answers the first valid `init`, and then runs the program's handler for it and the actions of `onInit`.
-  private func initialize(_ message: Message, _ outbox: inout Outbox, at position: Int) {
+  private func initialize(
+    _ message: Message, _ outbox: inout Outbox, at position: Int, of lines: RawSpan
+  ) {
     guard linePrefix.isEmpty else {
       // Maelstrom stops reading the output of a node that replies to `init` twice.
       outbox.dropped.append(
@@ -154,6 +161,10 @@ extension Node {
       reply(error, to: message)
       linePrefix = []
       return
+    }
+    let line: [UInt8] = lines.extracting(LineFeed.line(around: position, in: lines)).copy
+    if let envelope: InitEnvelope = try? FastJSONDecoder().decode(InitEnvelope.self, from: line) {
+      calls.skipEarlierNumbers(initID: envelope.id, nodeCount: names.count)
     }
     reply(Body("init_ok"), to: message)
     if options.sendsImmediately {

@@ -71,6 +71,8 @@ public final class Network {
   var healCount = 0
   /// Nanoseconds between two lines, for each node whose output is read slowly.
   var readingIntervals: [String: UInt64] = [:]
+  /// The number of starts and restarts of all nodes.
+  private var startCount: Int = 0
   private let makeNode: NodeMaker
 
   package typealias NodeMaker =
@@ -174,8 +176,11 @@ public final class Network {
     let list = names.map { "\"\($0)\"" }.joined(separator: ",")
     let body =
       "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"\(name)\",\"node_ids\":[\(list)]}"
-    runNode(
-      name, input: Array("{\"id\":0,\"src\":\"c0\",\"dest\":\"\(name)\",\"body\":\(body)}\n".utf8))
+    // As in Maelstrom, each `init` and its reply take two numbers, so a node can recognise a restart.
+    let line: String =
+      "{\"id\":\(2 * startCount),\"src\":\"c0\",\"dest\":\"\(name)\",\"body\":\(body)}\n"
+    startCount += 1
+    runNode(name, input: Array(line.utf8))
   }
 
   /// The clock skew of each node's wall clock, in nanoseconds.

@@ -100,6 +100,11 @@ package struct Router: ~Copyable {
     return byteCount
   }
 
+  /// Gives the following messages to nodes at least this `id`.
+  mutating func skipIDs(below id: Int) {
+    writer.skipIDs(below: id)
+  }
+
   /// Counts a message to a client, which arrives at once.
   mutating func countReply(_ line: RawSpan) {
     trace.received(line)
