@@ -118,8 +118,9 @@ extension ProtocolViolationKind {
   package static let flood: ProtocolViolationKind = ProtocolViolationKind(
     "flood", .isIgnored,
     "The node sent many messages, and few answers to clients. The usual causes are a retry loop "
-      + "without a delay, a handler that is blocked or waits for an unreachable peer, or "
-      + "forwarding values that the node already has.",
+      + "without a delay, a handler that is blocked or waits for an unreachable peer, "
+      + "forwarding values that the node already has, or a request that needs many calls to a "
+      + "service, such as a poll that reads its records one by one.",
     verdictOfMaelstrom: "Maelstrom stores every message, and may run out of memory.",
     isAdvisory: true)
   package static let notPaused: ProtocolViolationKind = ProtocolViolationKind(

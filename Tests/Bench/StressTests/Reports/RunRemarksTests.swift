@@ -127,7 +127,7 @@ import Testing
     for part in [
       "many messages, and few answers to clients", "a retry loop without a delay",
       "a handler that is blocked or waits for an unreachable peer",
-      "forwarding values that the node already has",
+      "forwarding values that the node already has", "a request that needs many calls to a service",
     ] {
       #expect(text.contains(part))
     }
