@@ -14,6 +14,9 @@ package enum FaultKind: String, CaseIterable, Sendable {
   /// The kinds that affect a node's process rather than its links.
   package static let ofNodes: Set<FaultKind> = [.kill, .pause]
 
+  /// For this long after a pause, a node cannot tell new requests from those that have waited, and may answer neither.
+  package static let resumeNanoseconds: UInt64 = 500_000_000
+
   /// Whether this kind blocks links between nodes.
   package var blocksLinks: Bool { self == .partition || self == .oneWay }
 }

@@ -72,6 +72,7 @@ extension Bench {
       let table: ProcessTable = trackProcesses()
       for node in targets {
         nodes[node].process.resume(in: table)
+        if nodes[node].pausedAt != nil, nodes[node].isRunning { load.resumedAt[node] = load.now }
         nodes[node].pausedAt = nil
       }
     case .kill(let targets):

@@ -34,14 +34,18 @@ extension Bench {
   /// Looks for the reason why a request to a node has timed out.
   ///
   /// An unterminated line is reported once per run, and total silence since the load began once per node.
+  /// Neither is reported if a pause explains it.
   mutating func diagnoseTimeout(of node: Int, at now: Instant) {
-    guard isReadable(node) else { return }
+    guard isReadable(node), nodes[node].pausedAt == nil else { return }
     if !nodes[node].input.unfinishedLine.bytes.isEmpty {
-      let isStalled: Bool = now.since(nodes[node].latestReadAt) > Self.unterminatedLineNanoseconds
+      let start: Instant = max(nodes[node].latestReadAt, load.resumedAt[node] ?? 0)
+      let isStalled: Bool = now.since(start) > Self.unterminatedLineNanoseconds
       if isStalled, load.violations.count(of: .noNewline) == 0 {
         recordViolation(.noNewline, of: node)
       }
-    } else if nodes[node].latestReadAt < load.mainPhase.lowerBound, !nodes[node].isSilenceReported {
+    } else if nodes[node].latestReadAt < load.mainPhase.lowerBound, !nodes[node].isSilenceReported,
+      load.recentResumption(of: node) == nil
+    {
       nodes[node].isSilenceReported = true
       recordViolation(.silent, of: node)
     }

@@ -75,7 +75,9 @@ extension Load {
       let isOfInit = initializations.contains { $0.client == name }
       let detail =
         isOfInit ? "c\(name), which sent only init and has received its reply" : "c\(name)"
-      return add(.clientGone, detail, line, of: node)
+      let request: RequestID = RequestID(client: name, messageID: reply.inReplyTo)
+      let pause: String? = clients.timedOutRequests.contains(request) ? pauseDetail(of: node) : nil
+      return add(.clientGone, detail + (pause.map { "; \($0)" } ?? ""), line, of: node)
     case .node(let receiver):
       if phase == .initial {
         rejectMisdirectedReply(line, of: node)
@@ -220,10 +222,17 @@ extension Load {
     if reply.present.contains(.inReplyTo), !reply.wrong.contains(.inReplyTo),
       clients.timedOutRequests.remove(request) != nil
     {
-      return add(.lateReply, "", line, of: node)
+      return add(.lateReply, pauseDetail(of: node) ?? "", line, of: node)
     }
     let detail: String = needsDetail(.unexpectedReply) ? unexpectedDetail(slot, line) : ""
     return add(.unexpectedReply, detail, line, of: node)
+  }
+
+  /// Names the pause that can have made the current reply of a node late.
+  private func pauseDetail(of node: Int) -> String? {
+    recentResumption(of: node).map {
+      "\(nodes.name(of: node)) was paused until \(Quantity.duration($0.nanoseconds))"
+    }
   }
 
   private func unexpectedDetail(_ slot: Int, _ line: InputBuffer.Line) -> String {

@@ -51,6 +51,8 @@ package struct Load: ~Copyable {
   private(set) var mutedNodes: [Bool]
   /// Whether any node is muted.
   private(set) var isMuted: Bool = false
+  /// When each node was last resumed after a pause.
+  var resumedAt: [Int: Instant] = [:]
 
   private(set) var now: Instant = 0
   private(set) var latestStamp: Int64 = -1
@@ -354,6 +356,14 @@ package struct Load: ~Copyable {
       endOperation(slot, outcome: workload.outcome(of: slot, isDefinite: false))
       becomeIdle(slot)
     }
+  }
+
+  /// Returns when a pause of a node ended, if it can have affected a request that times out now.
+  func recentResumption(of node: Int) -> Instant? {
+    // The factor leaves a margin, because a timeout is detected some time after it is due.
+    let limit: UInt64 =
+      workload.description.replyTimeoutNanoseconds + 2 * FaultKind.resumeNanoseconds
+    return resumedAt[node].flatMap { now.since($0) <= limit ? $0 : nil }
   }
 
   /// Prevents the clients of a node that goes down from beginning operations until `resume`.
