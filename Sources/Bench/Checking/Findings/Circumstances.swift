@@ -20,7 +20,7 @@ package struct Circumstances: OptionSet, Sendable {
   package static let nodeMessages: Circumstances = .init(rawValue: 1 << 4)
   /// Nodes wrote to a key-value service.
   package static let services: Circumstances = .init(rawValue: 1 << 5)
-  /// The bench killed a node.
+  /// A fault killed a node.
   package static let restarts: Circumstances = .init(rawValue: 1 << 6)
   /// There were several nodes, and none sent a message to another node or to a service.
   package static let silence: Circumstances = .init(rawValue: 1 << 7)

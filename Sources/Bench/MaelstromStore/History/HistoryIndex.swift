@@ -24,7 +24,7 @@ package struct IndexedOperation {
   package var isOK: Bool { outcome == .ok }
 }
 
-/// All operations of a history in invocation order, and the network partitions of the run.
+/// All operations of a history in invocation order, and the faults of the run.
 package struct HistoryIndex {
   /// An operation that did not succeed, with the details that its line gives.
   package struct Failure {
@@ -42,7 +42,7 @@ package struct HistoryIndex {
   package private(set) var end: Int64 = 0
   /// The first failures of each kind, by the index of their operation.
   package private(set) var failures: [Int: Failure] = [:]
-  /// The lines that start and stop partitions, with their values as EDN.
+  /// The lines that begin and end faults, with their values as EDN.
   package private(set) var nemesisLines: [(line: HistoryLine, value: [UInt8])] = []
   package private(set) var defects: HistorySource.Defects = HistorySource.Defects()
   /// How many operations have an invocation and no completion.

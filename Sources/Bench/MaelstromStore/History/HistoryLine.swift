@@ -9,7 +9,15 @@ package struct OperationName: Equatable, Sendable {
   package static let crash: OperationName = OperationName(rawValue: "crash")
   package static let startPartition: OperationName = OperationName(rawValue: "start-partition")
   package static let stopPartition: OperationName = OperationName(rawValue: "stop-partition")
-  /// An operation that no checker looks at, or one of the nemesis that is not about partitions.
+  package static let kill: OperationName = OperationName(rawValue: "kill")
+  package static let start: OperationName = OperationName(rawValue: "start")
+  package static let pause: OperationName = OperationName(rawValue: "pause")
+  package static let resume: OperationName = OperationName(rawValue: "resume")
+  /// The operations of the nemesis that begin or end a known fault.
+  private static let ofFaults: [OperationName] = [
+    .startPartition, .stopPartition, .kill, .start, .pause, .resume,
+  ]
+  /// An operation that no checker looks at, or one of the nemesis that is not about a known fault.
   static let ignored: OperationName = OperationName(rawValue: "debug-topic-partitions")
 }
 
@@ -17,7 +25,7 @@ extension OperationName {
   /// Reads a keyword without its colon; `nil` if a client's is not a short lowercase name.
   init?(_ keyword: String, isNemesis: Bool) {
     self.init(rawValue: keyword)
-    if isNemesis, self != .startPartition, self != .stopPartition { self = .ignored }
+    if isNemesis, !Self.ofFaults.contains(self) { self = .ignored }
     guard 1...40 ~= rawValue.utf8.count,
       rawValue.utf8.allSatisfy({ 0x61...0x7A ~= $0 || $0 == 0x2D || $0 == 0x5F })
     else { return nil }

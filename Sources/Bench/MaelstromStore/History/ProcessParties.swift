@@ -3,7 +3,7 @@ import MKPlatform
 /// Maps each process of the history to its client number on the wire and to its node.
 package struct ProcessParties {
   private var clients: [Int32: UInt32] = [:]
-  private var nodes: [Int: UInt16] = [:]
+  private var nodes: [Int: (name: NameNumber, number: UInt16)] = [:]
   private let concurrency: Int
   private let nodeCount: Int
 
@@ -19,7 +19,7 @@ package struct ProcessParties {
       }
       let call = journal.calls[operation.worker][first]
       clients[operation.process] = call.client
-      nodes[Int(operation.process) % concurrency] = journal.nodeNumber(call.node)
+      nodes[Int(operation.process) % concurrency] = (call.node, journal.nodeNumber(call.node))
     }
     // A process that sent no request has no name on the wire, so it gets an unused number.
     var next = (journal.calls.lazy.joined().map(\.client).max() ?? 0) + 1
@@ -33,6 +33,11 @@ package struct ProcessParties {
 
   package func node(of process: Int32) -> UInt16 {
     let worker: Int = Int(process) % concurrency
-    return nodes[worker] ?? UInt16(clamping: worker % nodeCount)
+    return nodes[worker]?.number ?? UInt16(clamping: worker % nodeCount)
+  }
+
+  /// The name of a process's node; `nil` if the journal has no request of its worker.
+  package func nodeName(of process: Int32) -> NameNumber? {
+    nodes[Int(process) % concurrency]?.name
   }
 }

@@ -27,7 +27,7 @@ struct StoreExplanation {
       messages.log, between: messages.endpoints, requests: run.journal, replies: run.journal
     ).review(
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
-      hasDrops: !messages.haveAllArrived && !messages.effectiveFaults.isEmpty,
+      hasDrops: messages.hasDrops,
       isSilent: messages.areNone && !run.isUnfinished)
     comparison = VerdictComparison(judgement, run, messages: messages)
     let isUnserved: Bool = comparison.outcome.unserved.contains(where: \.isCertain)

@@ -12,9 +12,14 @@ struct Disturbances: Sendable {
   var haveNodesUsedMostProcessorTime: Bool = false
   /// Whether replies arrived after their requests had timed out.
   var hasLateReplies: Bool = false
+  /// Whether the outcomes of the requests omit the timeouts of killed and paused nodes.
+  var areTimeoutsOfDowntimesOmitted: Bool = false
 
-  /// Whether the test itself did something that may keep a correct node from answering.
-  var areTimeoutsExpected: Bool { !faults.isEmpty || isNetworkDisturbed }
+  /// Whether the test itself did something that may keep a correct node from answering the counted requests.
+  var areTimeoutsExpected: Bool {
+    let omitted: Set<FaultKind> = areTimeoutsOfDowntimesOmitted ? FaultKind.ofNodes : []
+    return isNetworkDisturbed || faults.contains { !omitted.contains($0.event.kind) }
+  }
 
   /// Whether any failure may be explained, whenever it occurred.
   var affectWholeRun: Bool { isNetworkDisturbed || isMachineOverloaded || hasLateReplies }

@@ -81,6 +81,21 @@ struct StoreWriter {
     }
   }
 
+  /// Appends both lines of an operation of the nemesis; the values are EDN.
+  mutating func nemesis(_ name: String, _ result: String, target: String = "nil") {
+    for value in [target, result] {
+      time += 100_000
+      history.append(
+        "{:index \(history.count), :time \(time), :type :info, :process :nemesis, "
+          + ":f :\(name), :value \(value)}")
+    }
+  }
+
+  /// Appends a message from n0 that never arrives.
+  mutating func appendLostMessage(to receiver: String) {
+    message(concurrency, "n0", receiver, [("type", .string("gossip"))], arrives: false)
+  }
+
   /// Appends a message from n0.
   mutating func appendMessage(_ body: TestValue.Members, to receiver: String) {
     message(concurrency, "n0", receiver, body, receiver: 0)
@@ -98,9 +113,9 @@ struct StoreWriter {
 
   private mutating func message(
     _ file: Int, _ source: String, _ destination: String,
-    _ body: TestValue.Members, receiver: Int? = nil
+    _ body: TestValue.Members, receiver: Int? = nil, arrives: Bool = true
   ) {
-    for isSend in [true, false] {
+    for isSend in arrives ? [true, false] : [true] {
       time += 100_000
       let writer = isSend ? file : receiver ?? concurrency
       journals[writer].event(

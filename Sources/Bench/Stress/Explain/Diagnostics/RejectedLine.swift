@@ -23,6 +23,8 @@ struct RejectedLine: Sendable {
     let cause: String
     /// The request that the line answered too late, if that is what happened.
     var lateCall: NetJournal.Call?
+    /// Whether the line may be a late reply, although the journal does not show it.
+    var mayBeLate: Bool = false
   }
 
   let node: String
@@ -169,7 +171,8 @@ struct RejectedLine: Sendable {
     guard let call, journal.isComplete else {
       return Diagnosis(
         text: "\(sent), a client that had disconnected.",
-        cause: "The reply came after its client had timed out, or the request was answered twice.")
+        cause: "The reply came after its client had timed out, or the request was answered twice.",
+        mayBeLate: true)
     }
     return Diagnosis(
       text: "\(sent), a client that had timed out and disconnected.",

@@ -1,3 +1,4 @@
+import MKCluster
 import MKDriving
 import MKExplaining
 import MKMaelstromStore
@@ -31,7 +32,9 @@ extension RunDiagnostics {
   ///
   /// - Parameter explainedNodes: the nodes whose timeouts have another explanation.
   func failedRequests(explainedNodes: Set<NameNumber>) -> [Anomaly] {
-    let failures: [Failure] = index.operations.isEmpty ? journalFailures() : historyFailures()
+    let failures: [Failure] =
+      index.operations.isEmpty
+      ? journalFailures() : index.failedOperations.compactMap(historyFailure)
     let malformed: [Failure] = failures.filter { $0.kind == .malformedReply }
     let timeouts: [Failure] = failures.filter {
       $0.kind == .timeout && !explainedNodes.contains($0.node)
@@ -39,12 +42,26 @@ extension RunDiagnostics {
     return anomaly(
       .malformedReply, count: malformed.count,
       malformed.prefix(Self.exampleCount).map(describeMalformed))
-      + anomaly(
-        .unanswered, count: timeouts.count, timeouts.prefix(Self.exampleCount).map(describeTimeout))
-      + errors(failures.filter { $0.kind == .errorReply })
+      + unanswered(timeouts) + errors(failures.filter { $0.kind == .errorReply })
   }
 
-  /// Counts the outcomes of the requests of the history's operations.
+  /// Reports the timeouts of running, killed and paused nodes separately, so that those of faults hide no bug.
+  private func unanswered(_ timeouts: [Failure]) -> [Anomaly] {
+    let byFault: [FaultKind?: [Failure]] = Dictionary(grouping: timeouts) { downtime(of: $0)?.kind }
+    return [nil, FaultKind.kill, .pause].compactMap { byFault[$0] }.flatMap { group in
+      anomaly(.unanswered, count: group.count, group.prefix(Self.exampleCount).map(describeTimeout))
+    }
+  }
+
+  /// Returns the kill or pause that explains a timeout.
+  private func downtime(of failure: Failure) -> Downtime? {
+    let sent: Int64? =
+      failure.call.map { $0.sentAt - journal.clock }
+      ?? failure.operation.map { index.operations[$0].invoked }
+    return sent.flatMap { downtime(of: failure.node, forRequestAt: $0) }
+  }
+
+  /// Counts the outcomes of the requests of the history's operations, except the timeouts of killed or paused nodes.
   func outcomes(of rpcs: [RPC]) -> RequestOutcomes {
     let nodes: [Int] = index.operations.map { Int(operations.parties.node(of: $0.process)) }
     var outcomes: RequestOutcomes = RequestOutcomes(rpcs, nodeCount: (nodes.max() ?? 0) + 1)
@@ -85,7 +102,7 @@ extension RunDiagnostics {
 
   private func failure(ofOperation number: Int) -> RequestOutcomes.Failure? {
     switch index.operations[number].error {
-    case .timeout: .timeout
+    case .timeout: historyFailure(number).flatMap(downtime(of:)) == nil ? .timeout : nil
     case .malformedReply: .malformedReply
     case .errorReply: errorFailure(of: index.operations[number])
     case .noClient, .other, nil: nil
@@ -116,14 +133,14 @@ extension RunDiagnostics {
     }
   }
 
-  private func historyFailures() -> [Failure] {
-    index.failedOperations.compactMap { number in
-      let operation: IndexedOperation = index.operations[number]
-      guard let kind: OperationError.Kind = operation.error else { return nil }
-      let call: Call? = lastCall(of: operation)
-      let node: NameNumber = call?.node ?? self.number(of: nodeName(of: operation.process))
-      return Failure(kind: kind, node: node, call: call, operation: number)
-    }
+  private func historyFailure(_ number: Int) -> Failure? {
+    let operation: IndexedOperation = index.operations[number]
+    guard let kind: OperationError.Kind = operation.error else { return nil }
+    let call: Call? = lastCall(of: operation)
+    let node: NameNumber =
+      call?.node ?? operations.parties.nodeName(of: operation.process)
+      ?? self.number(of: nodeName(of: operation.process))
+    return Failure(kind: kind, node: node, call: call, operation: number)
   }
 
   private func nodeName(of process: Int32) -> String {
@@ -184,6 +201,12 @@ extension RunDiagnostics {
   private func describeTimeout(_ failure: Failure) -> Example {
     let start: String =
       "\(journal.names.text(of: failure.node)) did not answer \(requestName(failure))"
+    if let downtime: Downtime = downtime(of: failure) {
+      return Example(
+        summary: "\(start) in time. \(downtime.text).",
+        lines: lines(of: failure, replyNote: "too late"),
+        cause: "Maelstrom \(downtime.kind == .kill ? "killed" : "paused") the node.")
+    }
     if let call: Call = failure.call, call.reply != nil {
       return Example(
         summary: "\(start) in time.", lines: lines(of: failure, replyNote: "too late"),

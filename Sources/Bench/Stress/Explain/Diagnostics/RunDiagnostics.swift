@@ -1,4 +1,5 @@
 import MKChecking
+import MKCluster
 import MKDriving
 import MKExplaining
 import MKMaelstromStore
@@ -11,6 +12,7 @@ import MKPlatform
 /// Finds what went wrong between the nodes and Maelstrom.
 struct RunDiagnostics {
   typealias Call = NetJournal.Call
+  typealias Downtime = Downtimes.Downtime
 
   /// One occurrence of a problem.
   struct Example {
@@ -24,8 +26,13 @@ struct RunDiagnostics {
   static let exampleCount: Int = 3
   /// A node that is silent for less than this may only have had nothing to send.
   static let silenceMin: Int64 = 1_000_000_000
+  /// A running node is expected to answer within this time, which is the shortest timeout of any workload.
+  private static let answerNanoseconds: Int64 = 1_000_000_000
+  /// After this time, the client of a request may be gone.
+  private static let clientTimeoutNanoseconds: Int64 = 5_000_000_000
 
   let operations: StoredOperations
+  let downtimes: Downtimes
   let log: RunLog?
   /// `nil` if neither the log nor the history shows it.
   let workload: WorkloadName?
@@ -68,6 +75,13 @@ struct RunDiagnostics {
       let noun: String = numbers.count == 1 ? "Example" : "Examples"
       return "\(noun) \(numbers.joined(separator: " and ")): \(cause)"
     }.joined(separator: " ")
+  }
+
+  /// Returns the kill or pause that left a node no time to answer a request, whose time is that of the history.
+  ///
+  /// A fault that begins later must not hide that the node did not answer while it was running.
+  func downtime(of node: NameNumber, forRequestAt time: Int64) -> Downtime? {
+    downtimes.first(of: journal.names.text(of: node), during: time...time + Self.answerNanoseconds)
   }
 
   // MARK: Nodes that exited
@@ -123,8 +137,11 @@ struct RunDiagnostics {
       let rejectedLine: RejectedLine? = rejectedLines.first { number(of: $0.node) == node }
       // In an incomplete journal, the node's later messages may be missing.
       let unanswered: [Call] = journal.isComplete ? (later[node] ?? []).sorted(on: \.sentAt) : []
-      let start: Int64 = unanswered.first?.sentAt ?? 0
-      let isSilent: Bool = (unanswered.last?.sentAt ?? 0) - start >= Self.silenceMin
+      let whileRunning: [Call] = unanswered.filter {
+        downtime(of: node, forRequestAt: $0.sentAt - journal.clock) == nil
+      }
+      let start: Int64 = whileRunning.first?.sentAt ?? 0
+      let isSilent: Bool = (whileRunning.last?.sentAt ?? 0) - start >= Self.silenceMin
       guard rejectedLine != nil || isSilent && !ended.contains(node) else { return nil }
       return Silence(node: node, unanswered: unanswered, rejectedLine: rejectedLine)
     }
@@ -161,7 +178,21 @@ struct RunDiagnostics {
         ? "" : " Or it exited too: Maelstrom reports only one node that exited.")
     return Example(
       summary: sentences.joined(separator: " "), lines: lines.sorted(on: \.time),
-      cause: diagnosis?.cause ?? stall)
+      cause: diagnosis.map { $0.cause + pauseRemark(on: $0, of: name) } ?? stall)
+  }
+
+  /// Returns a further sentence for the cause of a late reply; it is empty unless the node was paused.
+  private func pauseRemark(on diagnosis: RejectedLine.Diagnosis, of node: String) -> String {
+    if let sent: Int64 = diagnosis.lateCall.map({ $0.sentAt - journal.clock }),
+      let pause: Downtime = downtimes.first(
+        of: node, during: sent...sent + Self.clientTimeoutNanoseconds),
+      pause.kind == .pause
+    {
+      return " \(pause.text), and must not answer the requests that timed out meanwhile."
+    }
+    let wasPaused: Bool = downtimes.all.contains { $0.node == node && $0.kind == .pause }
+    return diagnosis.mayBeLate && wasPaused
+      ? " \(node) was paused in this run, which can make a reply late." : ""
   }
 
   // MARK: Lines

@@ -15,7 +15,7 @@ enum StoreAnomaly: String, AnomalyKind {
     switch self {
     case .nodeExited, .nodeSilent, .notStarted, .testCrashed: .invalid
     case .malformedReply: .tolerated
-    // A partition alone can cause these.
+    // A fault alone can cause these.
     case .unanswered, .errorReply: .none
     }
   }

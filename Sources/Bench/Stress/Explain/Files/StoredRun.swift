@@ -22,6 +22,7 @@ final class StoredRun {
   /// `nil` if neither the log nor an operation shows it.
   let workload: WorkloadName?
   let operations: StoredOperations
+  let downtimes: Downtimes
   /// Whether the run was interrupted before its history was written, or is still in progress.
   let isUnfinished: Bool
   /// Whether any request was sent after the setup of the nodes.
@@ -100,6 +101,7 @@ final class StoredRun {
     operations = StoredOperations(
       source, index, journal, log: files.logFile, concurrency: log?.concurrency,
       nodeCount: log?.nodes.count ?? 0)
+    downtimes = Downtimes(index)
     model = (models ?? ConsistencyModels(log?.models.joined(separator: ",") ?? ""))?.strongest
   }
 
@@ -109,7 +111,8 @@ final class StoredRun {
   func disturbances(_ messages: StoredMessages) -> Disturbances {
     Disturbances(
       faults: messages.effectiveFaults, isNetworkDisturbed: messages.areSlow,
-      hasLateReplies: journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil })
+      hasLateReplies: journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil },
+      areTimeoutsOfDowntimesOmitted: true)
   }
 
   /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
@@ -125,7 +128,7 @@ final class StoredRun {
   }
 
   var diagnosticsBuilder: RunDiagnostics {
-    RunDiagnostics(operations: operations, log: log, workload: workload)
+    RunDiagnostics(operations: operations, downtimes: downtimes, log: log, workload: workload)
   }
 
   /// Remarks on files that are missing or unreadable, other than the history.
