@@ -50,7 +50,10 @@ extension JSONEmitter {
 
   /// Shortens the output to its first `count` bytes.
   ///
-  /// This is meant for raw output. It does not restore whether the emitter puts a comma before the next value
+  /// Unlike `removeAll()`, this continues the current document. To write a large document in pieces, write out
+  /// `bytes` and call `truncate(to: 0)`, between any two calls.
+  ///
+  /// Do not use it to undo a call. It does not restore whether the emitter puts a comma before the next value
   /// or name, so removing an element can produce `[,2]`, or `[12]` instead of `[1,2]`. If you may have to
   /// discard a value, write it to a second emitter, and pass its bytes to `raw` once it is complete.
   ///

@@ -50,6 +50,9 @@ public struct JSONEmitter: ~Copyable {
   public var text: String { String(copying: bytes) }
 
   /// Discards the output and retains the buffer's capacity.
+  ///
+  /// This begins a new document, so no comma precedes the next value. To flush the output within a document,
+  /// use `truncate(to: 0)`.
   @inlinable
   public mutating func removeAll() {
     buffer.count = 0
@@ -57,6 +60,9 @@ public struct JSONEmitter: ~Copyable {
   }
 
   /// Discards the output, and shrinks the buffer to `capacity` bytes if it is larger.
+  ///
+  /// This begins a new document, so no comma precedes the next value. To flush the output within a document,
+  /// use `truncate(to: 0)`.
   @inlinable
   public mutating func removeAll(keepingCapacity capacity: Int) {
     buffer.reset(capacityMax: capacity)

@@ -129,4 +129,25 @@ import Testing
       emittedText { emitter in for call in calls { call.make(on: &emitter) } } == text)
     #expect(throws: JSONError.self) { try NaiveJSON.read(Array(text.utf8)) }
   }
+
+  @Test func flushingByTruncationBetweenAnyCallsChangesNoByte() {
+    var generator = SeededGenerator()
+    for _ in 0..<Effort.rounds(2_000) {
+      var whole = JSONEmitter()
+      var flushed = JSONEmitter(capacity: 0)
+      var written: [UInt8] = []
+      let calls = program(&generator)
+      let interval = generator.pick([1, 2, 5])
+      for call in calls {
+        call.make(on: &whole)
+        call.make(on: &flushed)
+        guard generator.oneIn(interval) else { continue }
+        written += flushed.text.utf8
+        flushed.truncate(to: 0)
+      }
+      written += flushed.text.utf8
+      let expected = Array(whole.text.utf8)
+      #expect(written == expected, "\(calls)")
+    }
+  }
 }
