@@ -136,12 +136,25 @@ public struct JSONLinesError: Error {
 
 extension JSONLinesError: CustomStringConvertible {
   /// One line with the location and the cause; byte offsets in it count from the start of the line.
+  ///
+  /// If the column is not known, the location has the coding path instead, if there is one.
   public var description: String {
-    let location: String = column.map { "line \(line), column \($0)" } ?? "line \(line)"
+    let detail: String? = column.map { "column \($0)" } ?? codingPath.map { "at \($0)" }
+    let location: String = "line \(line)" + (detail.map { ", \($0)" } ?? "")
     switch reason {
     case .tooLong(let maximum): return "\(location): the line is longer than \(maximum) bytes"
     case .invalid(let error):
       return "\(location): \((error as? DecodingError)?.context?.debugDescription ?? "\(error)")"
     }
+  }
+
+  /// The coding path in the form of `JSONViewError.path`; nil if the error has none, or it is empty.
+  private var codingPath: String? {
+    guard case .invalid(let error as DecodingError) = reason,
+      let keys: [any CodingKey] = error.context?.codingPath, !keys.isEmpty
+    else { return nil }
+    return keys.map { key in
+      (key as? ElementKey).map { "[\($0.index)]" } ?? JSONViewError.step(to: key.stringValue)
+    }.joined()
   }
 }

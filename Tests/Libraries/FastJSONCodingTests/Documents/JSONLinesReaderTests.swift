@@ -65,4 +65,24 @@ import Testing
     #expect(try reader.next([Int].self) == [3])
     #expect(try reader.next([Int].self) == nil)
   }
+
+  @Test func anErrorWithoutAColumnNamesItsCodingPath() {
+    enum State: String, Decodable { case open }
+    func description(_ line: String, as type: (some Decodable).Type) -> String? {
+      var reader = JSONLinesReader()
+      reader.append("\(line)\n".utf8)
+      return #expect(throws: JSONLinesError.self) { _ = try reader.next(type) }?.description
+    }
+    let cause = "Cannot initialize State from invalid String value x"
+    #expect(
+      description(#"{"doors":[{},{"after":"x"}]}"#, as: [String: [[String: State]]].self)
+        == "line 1, at .doors[1].after: \(cause)")
+    #expect(description(#"{"7":"x"}"#, as: [Int: State].self) == "line 1, at .7: \(cause)")
+    #expect(
+      description(#"{"a\n":"x"}"#, as: [String: State].self) == #"line 1, at ["a\n"]: \#(cause)"#)
+    #expect(description(#""x""#, as: State.self) == "line 1: \(cause)")
+    #expect(
+      description("[7]", as: [State].self)
+        == "line 1, column 2: expected String, found number at byte 1")
+  }
 }
