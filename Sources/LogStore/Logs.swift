@@ -100,7 +100,8 @@ extension Logs {
 
   /// Raises the committed offset of a key to `offset`, and creates the log if there is none.
   ///
-  /// A committed offset never decreases.
+  /// A committed offset never decreases. If you use a journal, write the commit after the records that it covers;
+  /// see `JournalBatch.addCommit`.
   @inlinable
   public func commit(_ offset: Offset, of key: RawSpan) {
     write { table in

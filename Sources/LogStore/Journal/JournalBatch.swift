@@ -71,7 +71,12 @@ public struct JournalBatch: ~Copyable {
 
   /// Adds the committed offset of a key.
   ///
+  /// A poll can return records that another thread has not journaled yet. Write the batch under the lock that
+  /// orders the key's records, so that the commit cannot overtake them.
+  ///
   /// - Precondition: the batch stays within `byteCountMax` bytes.
+  /// - Precondition: a commit reaches the journal no earlier than the records that it covers. This is not
+  ///   checked, but after a crash, new records could get offsets that are already committed.
   public mutating func addCommit(_ offset: Offset, of key: RawSpan) {
     let body = openEntry(
       .commit, byteCount: JournalEntryKind.commitPrefixByteCount + key.byteCount)
