@@ -1,3 +1,5 @@
+import MKLibc
+
 /// The names of a journal's files: `DIR/OWNER/0000000001.journal` and so on.
 struct JournalDirectory: Equatable, Sendable {
   /// The directory that contains one subdirectory for each owner.
@@ -13,6 +15,13 @@ struct JournalDirectory: Equatable, Sendable {
   init(in parent: String, named name: String) {
     self.parent = parent
     path = parent + "/" + name
+  }
+
+  /// Refuses an empty path, which would otherwise stand for the root of the file system.
+  static func check(parent: String) throws(JournalError) {
+    if parent.isEmpty {
+      throw .system(FileFailure("use an empty path as a directory", "", code: ENOENT))
+    }
   }
 
   /// The file that is locked while a process has the journal open.

@@ -21,7 +21,7 @@ extension Journal {
   /// On return all replayed entries are durable. If it throws, discard them.
   ///
   /// - Parameters:
-  ///   - parent: the directory that holds the directory of each owner; it must exist.
+  ///   - parent: the directory that holds the directory of each owner; it must exist. An empty path is refused.
   ///   - owner: any name, such as a node's id.
   /// - Throws: `isHeld`, `damaged`, `unknownVersion`, `ownerTooLong` or `system`; `notWritten` or
   ///   `notDurable` if the first write fails.
@@ -42,6 +42,7 @@ extension Journal {
     replayingInto visitor: inout Visitor
   ) throws(JournalError) -> Journal {
     guard owner.count <= JournalFileHeader.ownerByteCountMax else { throw .ownerTooLong }
+    try JournalDirectory.check(parent: parent)
     let directory = JournalDirectory(in: parent, of: owner)
     let lockFile = try lock(directory, files)
     var recovery = JournalRecovery()

@@ -168,7 +168,9 @@ struct SystemFiles: FileLayer {
 
 extension FileFailure: CustomStringConvertible {
   /// A message such as `cannot open data/n0/lock: Permission denied`.
-  public var description: String { "cannot \(action) \(path): \(reason)" }
+  public var description: String {
+    path.isEmpty ? "cannot \(action): \(reason)" : "cannot \(action) \(path): \(reason)"
+  }
 
   /// The description of the error number.
   public var reason: String {

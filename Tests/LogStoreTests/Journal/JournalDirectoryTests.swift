@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import LogStore
@@ -54,5 +55,32 @@ import Testing
     #expect(JournalNames([JournalDirectory.fileName(2)]).missingNumber == 1)
     let own = "0000000002.journal.new"
     #expect(JournalNames(["x.new", "2.journal.new", ".new", own, "lock"]).unfinished == [own])
+  }
+
+  @Test func anEmptyPathIsRefused() throws {
+    let folder = try TemporaryFolder()
+    var table = LogTable()
+    try Journal.open(in: folder.path, owner: "n0", replayingInto: &table).close()
+    // This name leads from the root of the file system to that journal.
+    let name = "\(folder.path.dropFirst())/n0"
+    #expect(Journal.owner(in: "/", named: name) != nil)
+    #expect(Journal.owner(in: "", named: name) == nil)
+    let errors = [
+      #expect(throws: JournalError.self) {
+        try Journal.open(in: "", owner: "proc", replayingInto: &table)
+      },
+      #expect(throws: JournalError.self) { try Journal.inspect(in: "", owner: "proc") },
+      #expect(throws: JournalError.self) {
+        try Journal.inspect(in: "", owner: "proc", handingTo: &table)
+      },
+      #expect(throws: JournalError.self) {
+        try Journal.inspect(in: "", named: name, handingTo: &table)
+      },
+      #expect(throws: JournalError.self) { try Journal.directoryNames(in: "") },
+    ]
+    for error in errors {
+      #expect(
+        error?.description == "cannot use an empty path as a directory: No such file or directory")
+    }
   }
 }
