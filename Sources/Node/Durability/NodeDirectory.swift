@@ -27,8 +27,8 @@ enum NodeDirectory {
       && Journal.owner(in: directory, named: name) == owner
     {
       return
-        "\(directory)/\(name) is also a journal of \(ownName); to use it, stop this node and "
-        + "move it to \(directory)/\(ownName)"
+        "\(directory)/\(name) is also a journal of \(ownName), but is not used; before you move it, "
+        + "read step 3 of \"Repairing a damaged journal\" in docs/formats.md"
     }
     return nil
   }

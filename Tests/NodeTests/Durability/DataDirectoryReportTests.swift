@@ -120,7 +120,9 @@ import Testing
     let inner = try DataDirectoryReport(of: directory.path + "/n5")
     #expect(inner.text.hasSuffix("/n5 is itself the journal of n0; use \(directory.path) instead"))
     let node = try NodeProcess(["--data-dir", directory.path]).initialized()
-    #expect(try node.end().contains("\(directory.path)/n5 is also a journal of n0"))
+    let errors = try node.end()
+    #expect(errors.contains("\(directory.path)/n5 is also a journal of n0, but is not used"))
+    #expect(errors.contains(#""Repairing a damaged journal" in docs/formats.md"#))
   }
 
   @Test(arguments: [false, true])
