@@ -59,8 +59,8 @@ extension Options {
       "--reply-deadline", "S", .options,
       """
       drop a reply that cannot be written within S seconds of reading its request, or whose request
-      has waited through a pause of S seconds (at least 1); Maelstrom stops reading from a node that
-      replies after the client's timeout of 5 seconds (default: never)
+      has waited through a pause of the node of about max(S, 1) seconds; Maelstrom stops reading
+      from a node that replies after the client's timeout of 5 seconds (default: never)
       """, .number(0.001...86_400, of: "seconds"), \.replyDeadline),
     .value(
       "--threads", "N", .options,

@@ -21,10 +21,10 @@ package protocol Host: AnyObject, Sendable {
   func write(_ bytes: RawSpan, with borrowed: BorrowedBytes, before deadline: Instant?)
     -> OutputOutcome
 
-  /// When the latest write ended whose output was full at its deadline; 0 if there was none.
+  /// The total time for which writes with a deadline have waited for the reader, without pauses of the process.
   ///
   /// Any thread may read it.
-  var outputBlockedUntil: Instant { get }
+  var outputWaitNanoseconds: UInt64 { get }
 
   /// Ends the input, so that a blocked read and all later reads return `.ended`.
   ///
@@ -48,7 +48,7 @@ package protocol Host: AnyObject, Sendable {
 
 extension Host {
   /// The default for a host whose writes never block.
-  package var outputBlockedUntil: Instant { 0 }
+  package var outputWaitNanoseconds: UInt64 { 0 }
 
   /// Copies the borrowed bytes into the text, and writes the result.
   package func write(

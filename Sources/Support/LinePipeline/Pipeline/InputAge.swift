@@ -17,11 +17,21 @@ struct InputAge {
   private var lastCheck: Instant?
   /// Input that is read before this time is too old.
   private var backlogEnd: Instant = 0
+  private var excludedNanoseconds: UInt64 = 0
 
   /// Returns until when the next read may wait, which is `now` if a check or the timer is overdue.
   func readDeadline(at now: Instant, timer: Instant?) -> Instant {
     let nextCheck: Instant = (lastCheck ?? now).advanced(bySeconds: Self.checkSeconds)
     return max(now, min(nextCheck, timer ?? .distantFuture))
+  }
+
+  /// Keeps the waits for the output since the last check from counting towards a stall; called after each read.
+  ///
+  /// A reader that resumes expects replies again.
+  mutating func excludeOutputWaits(totalNanoseconds: UInt64) {
+    let waited: UInt64 = totalNanoseconds - excludedNanoseconds
+    lastCheck = lastCheck.map { $0 + waited }
+    excludedNanoseconds = totalNanoseconds
   }
 
   /// Records that the input was empty at `time`.
@@ -30,14 +40,8 @@ struct InputAge {
   }
 
   /// Records input, and returns the deadline for its replies, which has passed if the input may be too old.
-  ///
-  /// - Parameter outputBlockedUntil: the time before this does not count towards a stall, because a reader that
-  ///   resumes expects replies again.
-  mutating func recordInput(
-    at now: Instant, replySeconds: Double, outputBlockedUntil: Instant
-  ) -> Instant {
-    let uncheckedSeconds: Double = now.seconds(since: max(lastCheck ?? now, outputBlockedUntil))
-    if uncheckedSeconds >= max(replySeconds, Self.stallSecondsMin) {
+  mutating func recordInput(at now: Instant, replySeconds: Double) -> Instant {
+    if let lastCheck, now.seconds(since: lastCheck) >= max(replySeconds, Self.stallSecondsMin) {
       backlogEnd = now.advanced(bySeconds: Self.backlogSeconds)
     }
     lastCheck = now

@@ -321,12 +321,12 @@ package struct Worker: ~Copyable {
     stages.reading.use(with: ticket) { reading in
       let limit: Instant = reading.inputAge.readDeadline(at: host.now, timer: timerDeadline)
       let outcome: LineFramer.Outcome = input.readAndFrame(from: host, before: limit)
+      reading.inputAge.excludeOutputWaits(totalNanoseconds: host.outputWaitNanoseconds)
       if case .nothing = outcome {
         // The clock may be far beyond the limit, if the process was paused after the read had returned.
         reading.inputAge.recordNoInput(at: min(limit, host.now))
       } else {
-        replyDeadline = reading.inputAge.recordInput(
-          at: host.now, replySeconds: seconds, outputBlockedUntil: host.outputBlockedUntil)
+        replyDeadline = reading.inputAge.recordInput(at: host.now, replySeconds: seconds)
       }
       return outcome
     }

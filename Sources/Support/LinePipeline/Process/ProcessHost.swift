@@ -130,8 +130,10 @@ package final class ProcessHost: Host {
     unsafe output.write(bytes, with: borrowed, before: deadline)
   }
 
-  // SAFETY: `blockedUntil` reads only an atomic value, so it may run beside a write.
-  package var outputBlockedUntil: Instant { unsafe output.blockedUntil }
+  // SAFETY: the value is atomic, so it may be read during a write.
+  package var outputWaitNanoseconds: UInt64 {
+    unsafe output.waitNanoseconds.load(ordering: .relaxed)
+  }
 
   package func endInput() {
     Signals.endInput()

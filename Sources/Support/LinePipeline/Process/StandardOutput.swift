@@ -13,12 +13,8 @@ package final class StandardOutput {
   private var isPipeEnlarged = false
   /// The reader's last progress; nil until a signal has ended the input.
   private var lastProgress: Progress?
-  private let blockedUntilNanoseconds: Atomic<UInt64> = Atomic(0)
-
-  /// When the latest write ended whose output was full at its deadline; 0 if there was none.
-  var blockedUntil: Instant {
-    Instant(nanoseconds: blockedUntilNanoseconds.load(ordering: .relaxed))
-  }
+  /// The total time for which writes with a deadline have waited for the reader, without pauses of the process.
+  let waitNanoseconds: Atomic<UInt64> = Atomic(0)
 
   init(descriptor: Int32 = STDOUT_FILENO) {
     self.descriptor = descriptor
@@ -55,25 +51,23 @@ package final class StandardOutput {
     if bytes.byteCount > Descriptor.defaultPipeByteCount, !isPipeEnlarged, deadline == nil {
       enlargePipe()
     }
+    let hasDeadline: Bool = deadline != nil
     var deadline = deadline
     var end = bytes.byteCount
     var start = start
     var lateLineCount = 0
-    var wasBlocked: Bool = false
     while start < end {
       var blockByteCount = min(end - start, writeByteCountMax)
-      if let instant = deadline {
-        let timeout = MonotonicClock.now.milliseconds(until: instant)
-        guard timeout > 0 else {
+      if hasDeadline {
+        let now: Instant = MonotonicClock.now
+        if let instant: Instant = deadline, instant <= now {
           // The deadline has passed: drop the remaining lines, but finish the partly written one.
           end = Self.endOfLine(at: start, of: bytes)
           lateLineCount = LineFeed.count(in: bytes, from: end)
           deadline = nil
-          // A deadline also passes during a pause of the process, but the reader then empties the pipe.
-          wasBlocked = !Descriptor.wait(descriptor, for: POLLOUT, timeout: 0)
           continue
         }
-        guard Descriptor.wait(descriptor, for: POLLOUT, timeout: timeout) else {
+        guard waitForReader(from: now, before: deadline) else {
           if hasStalled() { return .stalled }
           continue
         }
@@ -87,10 +81,26 @@ package final class StandardOutput {
         if let outcome = outcome(of: error) { return outcome }
       }
     }
-    if wasBlocked {
-      blockedUntilNanoseconds.store(MonotonicClock.now.nanoseconds, ordering: .relaxed)
-    }
     return lateLineCount == 0 ? .written : .late(lineCount: lateLineCount)
+  }
+
+  /// The longest single wait for the reader; one that takes twice as long shows a pause of the process.
+  private static let waitNanosecondsMax: UInt64 = 250_000_000
+
+  /// Waits briefly for room in the output, and adds that time to `waitNanoseconds`.
+  ///
+  /// - Returns: whether the caller may write now.
+  private func waitForReader(from start: Instant, before deadline: Instant?) -> Bool {
+    let end: Instant = min(start + Self.waitNanosecondsMax, deadline ?? .distantFuture)
+    let isReady: Bool = Descriptor.wait(
+      descriptor, for: POLLOUT, timeout: start.milliseconds(until: end))
+    let elapsed: UInt64 = MonotonicClock.now.since(start)
+    guard elapsed < 2 * Self.waitNanosecondsMax else {
+      // The deadline may have passed during the pause, so the caller must check it again.
+      return false
+    }
+    waitNanoseconds.wrappingAdd(elapsed, ordering: .relaxed)
+    return isReady
   }
 
   /// Writes borrowed bytes without copying them, unless there is a deadline or the output is a socket.

@@ -57,7 +57,7 @@ import Testing
   @Test func aBlockedOutputIsNoStallButALaterPauseIs() {
     let node = PausableNode()
     node.pause(6)
-    node.host.outputBlockedUntil = node.host.now
+    node.host.outputWaitNanoseconds = 6_000_000_000
     #expect(node.replies(to: "a\n") == ["0 a"])
     node.pause(6)
     #expect(node.replies(to: "b\n") == [])
@@ -113,7 +113,7 @@ private final class PausableNode {
 /// A simulated host that drops the lines whose deadline has passed; only one thread uses it.
 private final class DroppingHost: Host, @unchecked Sendable {
   let base: SimulatedHost
-  var outputBlockedUntil: Instant = 0
+  var outputWaitNanoseconds: UInt64 = 0
   /// Runs once, at the end of the next read.
   var afterRead: (() -> Void)?
 

@@ -88,17 +88,21 @@ import Testing
     #expect(reader.finish() == [])
   }
 
-  @Test(arguments: [true, false]) func onlyAFullOutputCountsAsBlocked(isFull: Bool) throws {
-    let pipe = try PipeEnds()
-    defer { for end in [pipe.readEnd, pipe.writeEnd] { close(end) } }
-    _ = fcntl(pipe.writeEnd, F_SETFL, O_NONBLOCK)
-    let lines = Self.lines(100)
-    while isFull, Foundation.write(pipe.writeEnd, lines, lines.count) > 0 {}
-    let output = StandardOutput(descriptor: pipe.writeEnd)
-    let deadline = MonotonicClock.now
-    let outcome = output.write(lines.bytes, before: deadline)
-    #expect(outcome == .late(lineCount: 100))
-    #expect((output.blockedUntil >= deadline) == isFull)
+  /// The wait counts if the reader resumes before the deadline, and also while a line is finished after it.
+  @Test(arguments: [600, 0.05]) func theWaitForTheReaderIsCounted(seconds: Double) throws {
+    let line = Array(repeating: UInt8(ascii: "x"), count: 100_000) + [LineFeed.byte]
+    try repeatingAfterStalls {
+      let reader = try Reader(pauseSeconds: 0.4)
+      let output = StandardOutput(descriptor: reader.sink)
+      var stalls = StallDetector(seconds: 0.5)
+      _ = output.write(line.bytes, before: MonotonicClock.now.advanced(bySeconds: seconds))
+      stalls.step()
+      // On a busy machine the deadline may pass before the first write.
+      if reader.finish().isEmpty { throw Stall() }
+      try stalls.check()
+      let waited = output.waitNanoseconds.load(ordering: .relaxed)
+      #expect((100_000_000..<500_000_000).contains(waited))
+    }
   }
 
   @Test func nothingIsWrittenOfNothing() {
