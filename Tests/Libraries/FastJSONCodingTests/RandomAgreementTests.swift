@@ -88,16 +88,25 @@ import Testing
     #expect(value == 1_191_167_513_848_178_462_113_316_274_669_573_536 && Self.isLeftToChoice(text))
   }
 
+  /// Foundation rejects some of these zeros, depending on their length.
+  @Test(arguments: ["-0.0e1", "0e1", "0.00e1", "-0.0E+1", "0.0e1"])
+  func zeroWithAnExponentIsZero(number: String) throws {
+    let text = Array(number.utf8)
+    #expect(try FastJSONDecoder().decode(Double.self, from: text) == 0 && Self.isLeftToChoice(text))
+    #expect(!Self.isLeftToChoice(Array("[10e1,1.0e1,10.0e1,0.10e1,-0.0]".utf8)))
+  }
+
   /// Whether a text may hold what the two read differently on purpose.
   ///
-  /// That is half a surrogate pair, a number near zero, an integer beyond 2⁵³ with a fraction or an
-  /// exponent, a fraction that is an integer once it is rounded to a `Double`, null instead of a Boolean,
-  /// and a comma after the last member; and a text that begins with zero bytes, which Foundation takes for
+  /// That is half a surrogate pair, a number near zero, zero with an exponent, an integer beyond 2⁵³ with a
+  /// fraction or an exponent, a fraction that is an integer once it is rounded to a `Double`, null instead of a
+  /// Boolean, and a comma after the last member; and a text that begins with zero bytes, which Foundation takes for
   /// UTF-16 or UTF-32 (RFC 8259 §8.1 has done away with them).
   private static func isLeftToChoice(_ text: [UInt8]) -> Bool {
     if text.prefix(4).contains(0) { return true }
     let text = String(decoding: text, as: UTF8.self)
     return text.contains(/\\u[dD]|[eE]-|\d{16}(\.|[eE])\d|"bool":null|,[}\]]/)
+      || text.contains(/(^|[^\d.])0(\.0+)?[eE]\+?\d/)
       || text.matches(of: /\d+\.\d*[1-9]/).contains { match in
         Double(match.output).map { $0 == $0.rounded() } ?? false
       }
