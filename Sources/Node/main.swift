@@ -27,7 +27,7 @@ func serve(_ options: Options) -> Int32 {
   if options.journal != nil { signal(SIGXFSZ, SIG_IGN) }
   let node = KafkaNode(
     logs: options.makeLogs(), pollByteCountMax: options.pollByteCountMax, cluster: options.cluster,
-    journal: options.journal)
+    journal: options.journal, dropsOldRequests: options.replyDeadline != nil)
   let schedule = options.statisticsInterval.map { ReportSchedule(interval: $0, from: host.now) }
   let service = KafkaService(
     node, schedule: schedule, unreadByteCount: { host.unreadByteCount })

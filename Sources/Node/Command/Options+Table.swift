@@ -59,8 +59,10 @@ extension Options {
       "--reply-deadline", "S", .options,
       """
       drop a reply that cannot be written within S seconds of reading its request, or whose request
-      has waited through a pause of the node of about max(S, 1) seconds; Maelstrom stops reading
-      from a node that replies after the client's timeout of 5 seconds (default: never)
+      has waited through a pause of the node of about max(S, 1) seconds; with --data-dir or in a
+      cluster, also drop a client's request from before a restart. Maelstrom stops reading from a
+      node that replies after the client's timeout of 5 seconds, so its pauses need a value such as
+      4.5, and its kills need that and --data-dir (default: never)
       """, .number(0.001...86_400, of: "seconds"), \.replyDeadline),
     .value(
       "--threads", "N", .options,

@@ -74,16 +74,21 @@ struct KafkaNode: ~Copyable {
   let clusterOptions: ClusterOptions
   /// The beginning of every reply; empty before `init`.
   var opening = ReplyOpening()
+  /// Whether a node with a journal or with peers drops the requests from before its restart.
+  private let dropsOldRequests: Bool
+  /// Nil unless `dropsOldRequests` is set and `init` has shown a restart.
+  private var restart: Restart?
   private let passByAddress = PassByAddress()
 
   init(
     logs: Logs, pollByteCountMax: Int, cluster: ClusterOptions = ClusterOptions(),
-    journal: JournalOptions? = nil
+    journal: JournalOptions? = nil, dropsOldRequests: Bool = false
   ) {
     self.logs = logs
     journalOptions = journal
     self.pollByteCountMax = pollByteCountMax
     clusterOptions = cluster
+    self.dropsOldRequests = dropsOldRequests
   }
 
   /// Whether `init` has come and named no other node.
@@ -107,7 +112,7 @@ struct KafkaNode: ~Copyable {
     }
   }
 
-  /// Handles what `execute` does not: `init`, the journal, and the messages of other nodes.
+  /// Handles what `execute` does not: `init`, the journal, the messages of other nodes, and old requests.
   @inline(never)
   private mutating func dispatch(
     _ batch: borrowing RequestBatch, from index: Int, of text: RawSpan, into outbox: inout Outbox
@@ -117,9 +122,16 @@ struct KafkaNode: ~Copyable {
       return index + 1
     }
     return withJournal(in: &outbox) { node, outbox in
-      var end: Int = batch.count
+      if storage == .replicated, node.receiveFromPeer(batch, index, of: text, into: &outbox) {
+        return index + 1
+      }
+      if node.isOld(batch.requests[index], in: text) {
+        outbox.dropped.append((.sentBeforeRestart, batch.requests[index].source.start))
+        return index + 1
+      }
+      // The searches below cover only what `executeRuns` can execute, because the next call repeats them.
+      var end: Int = min(batch.count, index + Self.runRequestCountMax)
       if storage == .replicated {
-        if node.receiveFromPeer(batch, index, of: text, into: &outbox) { return index + 1 }
         if node.isConflicted {
           node.counts.errors &+= 1
           outbox.lines.emitError(
@@ -128,12 +140,21 @@ struct KafkaNode: ~Copyable {
         }
         end = (index + 1..<end).first { batch.requests[$0].mayBeFromPeer } ?? end
       }
+      if node.restart != nil {
+        end = (index + 1..<end).first { node.isOld(batch.requests[$0], in: text) } ?? end
+      }
       let next: Int = batch.withContext(text) { context in
         node.executeRuns(from: index, to: end, context, storage, into: &outbox)
       }
       node.replica?.countRequests(next - index)
       return next
     }
+  }
+
+  /// Returns whether a request must be dropped because a client has sent it before the node's restart.
+  @inline(__always)
+  private func isOld(_ request: Request, in text: RawSpan) -> Bool {
+    restart?.isOldRequest(from: request.source, in: text) ?? false
   }
 
   /// Executes requests of clients: each run of writes under the exclusive lock, and each run of other
@@ -188,6 +209,9 @@ struct KafkaNode: ~Copyable {
       }
       moveReplicaOutput(into: &outbox)
       storage = replica != nil ? .replicated : journal != nil ? .journaled : .inMemory
+      if dropsOldRequests {
+        restart = Restart(initAround: request.source.start, in: text, nodeNames: members.names)
+      }
       opening = ReplyOpening(nodeID: text.extracting(nodeID.slice))
       outbox.lines.emitInitOk(to: request, of: text, from: opening)
       return

@@ -30,9 +30,15 @@ package enum LineFeed {
   ///
   /// - Precondition: `position` is in `0..<bytes.byteCount`.
   package static func line(around position: Int, in bytes: RawSpan) -> Range<Int> {
-    let before = lastPosition(in: bytes.extracting(0..<position), from: 0)
-    let start = before.map { $0 + 1 } ?? 0
+    let start: Int = lineStart(before: position, in: bytes)
     return start..<(firstPosition(in: bytes, from: position) ?? bytes.byteCount)
+  }
+
+  /// Returns the start of the line that contains `position`.
+  ///
+  /// - Precondition: `position` is in `0..<bytes.byteCount`.
+  static func lineStart(before position: Int, in bytes: RawSpan) -> Int {
+    lastPosition(in: bytes.extracting(0..<position), from: 0).map { $0 + 1 } ?? 0
   }
 
   /// Returns the number of line feeds at or after `start`.

@@ -15,6 +15,8 @@ package enum LineProblem: Error, Equatable, Sendable {
   case noDestinationBeforeInit
   /// This many of the node's output lines missed their deadline, because of the node or of its reader.
   case replyDeadlineExceeded(lineCount: Int)
+  /// The request was sent before the node's `Restart`, so its client may be gone.
+  case sentBeforeRestart
   /// The message is from another node and cannot be used.
   case unusableMessage(reason: String)
 }
@@ -32,6 +34,7 @@ extension LineProblem: CustomStringConvertible {
     case .replyDeadlineExceeded(let lineCount):
       "dropped replies that a pause or a stall had delayed, or "
         + "replies that were not read in time: \(lineCount)"
+    case .sentBeforeRestart: "dropped a client's request that was sent before this node's restart"
     case .unusableMessage(let reason): "dropped a message from another node: \(reason)"
     }
   }
