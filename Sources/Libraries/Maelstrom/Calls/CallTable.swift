@@ -1,3 +1,4 @@
+import MKLinePipeline
 import MKPlatform
 
 /// A call that is waiting for its reply.
@@ -45,11 +46,9 @@ struct CallTable {
   private var lastNumber = 0
 
   /// Skips the numbers that the node may have used before a restart, because replies to them can still arrive.
-  ///
-  /// Maelstrom numbers all messages of a test in `id`. The first start takes two messages for each node, so a
-  /// higher `id` of `init` shows a restart, and exceeds that of every earlier start.
-  mutating func skipEarlierNumbers(initID: UInt32, nodeCount: Int) {
-    if initID >= 2 * nodeCount { lastNumber += Int(initID) * Self.numberCountPerID }
+  mutating func skipNumbers(before restart: Restart) {
+    guard let id: UInt32 = UInt32(exactly: restart.initID) else { return }
+    lastNumber += Int(id) * Self.numberCountPerID
   }
 
   /// Allocates the next `msg_id`, and registers the call under it.

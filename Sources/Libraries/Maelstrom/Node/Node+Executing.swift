@@ -1,5 +1,4 @@
 import FastJSON
-import FastJSONCoding
 import MKLinePipeline
 import MKPlatform
 
@@ -69,7 +68,7 @@ extension Node {
       body: state.body.reused(for: lines.extracting(parts.body)), members: parts.members,
       messageID: parts.messageID, time: now)
     guard message.type != "init" else {
-      initialize(message, &outbox, at: parts.source.slice.start, of: lines)
+      initialize(message, &state, &outbox, at: parts.source.slice.start, of: lines)
       return
     }
     guard !linePrefix.isEmpty else {
@@ -81,6 +80,12 @@ extension Node {
       setLinePrefix(JSONScanner(lines).text(of: destination))
       reply(RPCError(.temporarilyUnavailable, "\"init\" has not come yet"), to: message)
       linePrefix = []
+      return
+    }
+    if state.restart?.isOldRequest(from: parts.source.slice, in: lines) == true,
+      parts.inReplyTo == nil
+    {
+      outbox.dropped.append((.sentBeforeRestart, parts.source.slice.start))
       return
     }
     if !canSend { releaseBufferedMessages() }
@@ -132,14 +137,10 @@ extension Node {
     let node_ids: [String]
   }
 
-  /// The part of the envelope of `init` that shows a restart.
-  private struct InitEnvelope: Decodable {
-    let id: UInt32
-  }
-
   /// Answers the first valid `init`, and then runs the program's handler for it and the actions of `onInit`.
   private func initialize(
-    _ message: Message, _ outbox: inout Outbox, at position: Int, of lines: RawSpan
+    _ message: Message, _ state: inout NodeService.State, _ outbox: inout Outbox, at position: Int,
+    of lines: RawSpan
   ) {
     guard linePrefix.isEmpty else {
       // Maelstrom stops reading the output of a node that replies to `init` twice.
@@ -162,10 +163,9 @@ extension Node {
       linePrefix = []
       return
     }
-    let line: [UInt8] = lines.extracting(LineFeed.line(around: position, in: lines)).copy
-    if let envelope: InitEnvelope = try? FastJSONDecoder().decode(InitEnvelope.self, from: line) {
-      calls.skipEarlierNumbers(initID: envelope.id, nodeCount: names.count)
-    }
+    state.restart = Restart(
+      initAround: position, in: lines, nodeNames: names.map { Array($0.utf8) })
+    if let restart: Restart = state.restart { calls.skipNumbers(before: restart) }
     reply(Body("init_ok"), to: message)
     if options.sendsImmediately {
       releaseBufferedMessages()

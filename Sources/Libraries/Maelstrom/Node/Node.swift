@@ -26,6 +26,9 @@ import MKPlatform
 /// `RPCError`, that error is the reply; any other error becomes error 13. A handler for `init` starts after the
 /// node's own reply and before the actions of `onInit`, and its replies are not sent. If it suspends, those actions
 /// and other handlers can run in the meantime.
+///
+/// After a restart, the node drops the requests that clients have sent before its `init`, because those clients may
+/// be gone.
 public actor Node {
   nonisolated let executor: NodeExecutor
   nonisolated let options: NodeOptions

@@ -11,6 +11,8 @@ struct NodeService: Service, ~Copyable {
     var sourceNames: SourceNames = SourceNames()
     /// The array that held the body of the previous message; reused unless a handler has kept that message.
     var body: [UInt8] = []
+    /// Nil unless `init` has shown a restart.
+    var restart: Restart?
     /// When the node's next timer is due, as of the last call.
     var timerDeadline: Instant?
     var jobLimiter: JobLimiter = JobLimiter()
