@@ -45,6 +45,9 @@ package final class NetJournal {
     package let line: Int64
   }
 
+  /// The time and the position of a message.
+  package typealias SentMessage = (time: Int64, line: Int64)
+
   private let files: [JournalFile]
   package let names = NameTable()
   /// The requests of each worker's clients, in order, excluding the setup of the nodes.
@@ -55,8 +58,10 @@ package final class NetJournal {
   package private(set) var unmatchedReplies: [UnmatchedReply] = []
   /// The messages between nodes and services, in the order in which they were sent.
   package private(set) var messages: [Message] = []
-  /// The time and position of the last message that each node or service sent.
-  package private(set) var lastSent: [NameNumber: (time: Int64, line: Int64)] = [:]
+  /// The last message that each node or service sent.
+  package private(set) var lastSent: [NameNumber: SentMessage] = [:]
+  /// The replies of each node to requests that already had one.
+  private var repeatedReplies: [NameNumber: [SentMessage]] = [:]
   /// The checkers' number of each node that a client has called.
   private var nodeNumbers: [NameNumber: UInt16] = [:]
   /// When the last message of a client was sent.
@@ -154,6 +159,9 @@ package final class NetJournal {
               node: event.source, line: line, isError: event.type == KnownName.error.number)
           // Only the first reply to a request counts.
           if event.isSend {
+            if reply.answeredAt != nil {
+              repeatedReplies[event.source, default: []].append((event.time, line))
+            }
             reply.answeredAt = reply.answeredAt ?? event.time
           } else {
             if reply.receivedAt == nil { reply.line = line }
@@ -280,6 +288,23 @@ package final class NetJournal {
 }
 
 extension NetJournal {
+  /// Returns the last message that a node sent before a time of the journal.
+  ///
+  /// - Complexity: O(n) in the messages of the run.
+  package func lastMessage(of node: NameNumber, before end: Int64) -> SentMessage? {
+    var last: SentMessage?
+    func consider(_ time: Int64?, _ line: Int64?) {
+      if let time, let line, time < end, time > last?.time ?? .min { last = (time, line) }
+    }
+    for call in ([setups] + calls).joined() where call.node == node {
+      consider(call.answeredAt, call.reply)
+    }
+    for reply in repeatedReplies[node] ?? [] { consider(reply.time, reply.line) }
+    for reply in unmatchedReplies where reply.node == node { consider(reply.sentAt, reply.line) }
+    for message in messages where message.source == node { consider(message.sentAt, message.line) }
+    return last
+  }
+
   /// The message at a position, such as that of a call's request or reply, as a line of JSON.
   package func line(at position: Int64) -> [UInt8]? {
     location(position).flatMap { $0.file.line(at: $0.offset) }

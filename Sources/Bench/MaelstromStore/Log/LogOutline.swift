@@ -4,7 +4,7 @@ import MKPlatform
 package struct LogOutline {
   /// How many operations were invoked.
   package private(set) var operationCount: Int = 0
-  /// The options, the start and end of each phase, the failures to read a node's stdout, and the crashes.
+  /// The options, the phases, the starts of nodes, the failures to read a node's stdout, and the crashes.
   package private(set) var records: [LogRecord] = []
 
   /// Reads the whole log.
@@ -25,7 +25,9 @@ package struct LogOutline {
   private static func describesRun(_ record: LogRecord) -> Bool {
     let message: ArraySlice<UInt8> = record.message
     if record.milliseconds == nil || message.starts(with: "jepsen.core: ".utf8) { return true }
-    if record.isInformational { return message.starts(with: "maelstrom.db: ".utf8) }
+    if record.isInformational {
+      return message.starts(with: "maelstrom.db: ".utf8) || record.launchedNode != nil
+    }
     return record.thread.hasSuffix(" stdout")
       || message.indices.contains { message[$0...].starts(with: " crashed with exit status ".utf8) }
   }

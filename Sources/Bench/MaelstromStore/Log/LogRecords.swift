@@ -25,6 +25,14 @@ package struct LogRecord {
   /// The text after the thread's name, such as `maelstrom.process: Error!` and the following lines.
   package var message: ArraySlice<UInt8> { threadEnd.map { bytes.dropFirst($0 + 2) } ?? bytes[...] }
 
+  /// The name of the node, if this record reports the start of its process.
+  package var launchedNode: String? {
+    let prefix: String = "jepsen node "
+    guard message.starts(with: "maelstrom.process: launching ".utf8), thread.hasPrefix(prefix)
+    else { return nil }
+    return String(thread.dropFirst(prefix.count))
+  }
+
   /// Whether the level is `INFO`.
   package var isInformational: Bool {
     bytes.prefix(48).drop { $0 != 0x09 }.starts(with: "\tINFO".utf8)

@@ -81,14 +81,21 @@ struct StoreWriter {
     }
   }
 
-  /// Appends both lines of an operation of the nemesis; the values are EDN.
-  mutating func nemesis(_ name: String, _ result: String, target: String = "nil") {
-    for value in [target, result] {
-      time += 100_000
-      history.append(
-        "{:index \(history.count), :time \(time), :type :info, :process :nemesis, "
-          + ":f :\(name), :value \(value)}")
-    }
+  /// Appends both lines of an operation of the nemesis, with its `effect` between them; the values are EDN.
+  mutating func nemesis(
+    _ name: String, _ result: String, target: String = "nil",
+    effect: (inout StoreWriter) -> Void = { _ in }
+  ) {
+    nemesisLine(name, target)
+    effect(&self)
+    nemesisLine(name, result)
+  }
+
+  private mutating func nemesisLine(_ name: String, _ value: String) {
+    time += 100_000
+    history.append(
+      "{:index \(history.count), :time \(time), :type :info, :process :nemesis, "
+        + ":f :\(name), :value \(value)}")
   }
 
   /// Appends a message from n0 that never arrives.

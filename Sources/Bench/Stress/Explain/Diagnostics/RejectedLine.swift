@@ -15,7 +15,7 @@ import MKPlatform
 //
 // The last two come from `keywordize-keys-1`, which assumes that the line and its body are maps.
 
-/// The line after which Maelstrom stopped reading a node's stdout.
+/// The line after which Maelstrom stopped reading a node's stdout, until the node's next restart.
 struct RejectedLine: Sendable {
   /// What was wrong with the line.
   struct Diagnosis {
@@ -28,6 +28,8 @@ struct RejectedLine: Sendable {
   }
 
   let node: String
+  /// How often the node had been restarted when it wrote the line.
+  let restartCount: Int
   /// Maelstrom's warning, without its stack trace.
   let warning: String
   /// The time since the node was started, if the log shows it.

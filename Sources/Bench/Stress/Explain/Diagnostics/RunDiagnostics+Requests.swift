@@ -15,6 +15,8 @@ extension RunDiagnostics {
   private struct Failure {
     let kind: OperationError.Kind
     let node: NameNumber
+    /// When the request was sent, in the time of the history.
+    let time: Int64
     /// The request, if the journal has it.
     let call: Call?
     /// The index of the operation, if there is a history.
@@ -30,14 +32,16 @@ extension RunDiagnostics {
 
   /// Returns the malformed replies, the timeouts and the error replies.
   ///
-  /// - Parameter explainedNodes: the nodes whose timeouts have another explanation.
-  func failedRequests(explainedNodes: Set<NameNumber>) -> [Anomaly] {
+  /// It omits the timeouts that a silence or the exit of their node explains.
+  func failedRequests(besides silences: [Silence]) -> [Anomaly] {
     let failures: [Failure] =
       index.operations.isEmpty
       ? journalFailures() : index.failedOperations.compactMap(historyFailure)
     let malformed: [Failure] = failures.filter { $0.kind == .malformedReply }
-    let timeouts: [Failure] = failures.filter {
-      $0.kind == .timeout && !explainedNodes.contains($0.node)
+    let exited: [NameNumber] = exitedNodes
+    let timeouts: [Failure] = failures.filter { failure in
+      failure.kind == .timeout && !exited.contains(failure.node)
+        && !silences.contains { $0.node == failure.node && $0.requestTimes.contains(failure.time) }
     }
     return anomaly(
       .malformedReply, count: malformed.count,
@@ -55,10 +59,7 @@ extension RunDiagnostics {
 
   /// Returns the kill or pause that explains a timeout.
   private func downtime(of failure: Failure) -> Downtime? {
-    let sent: Int64? =
-      failure.call.map { $0.sentAt - journal.clock }
-      ?? failure.operation.map { index.operations[$0].invoked }
-    return sent.flatMap { downtime(of: failure.node, forRequestAt: $0) }
+    downtime(of: failure.node, forRequestAt: failure.time)
   }
 
   /// Counts the outcomes of the requests of the history's operations, except the timeouts of killed or paused nodes.
@@ -129,7 +130,8 @@ extension RunDiagnostics {
         && end - call.sentAt > Self.silenceMin
       guard call.isError || isOverdue else { return nil }
       return Failure(
-        kind: call.isError ? .errorReply : .timeout, node: call.node, call: call, operation: nil)
+        kind: call.isError ? .errorReply : .timeout, node: call.node,
+        time: call.sentAt - journal.clock, call: call, operation: nil)
     }
   }
 
@@ -140,7 +142,8 @@ extension RunDiagnostics {
     let node: NameNumber =
       call?.node ?? operations.parties.nodeName(of: operation.process)
       ?? self.number(of: nodeName(of: operation.process))
-    return Failure(kind: kind, node: node, call: call, operation: number)
+    let time: Int64 = call.map { $0.sentAt - journal.clock } ?? operation.invoked
+    return Failure(kind: kind, node: node, time: time, call: call, operation: number)
   }
 
   private func nodeName(of process: Int32) -> String {
@@ -202,10 +205,13 @@ extension RunDiagnostics {
     let start: String =
       "\(journal.names.text(of: failure.node)) did not answer \(requestName(failure))"
     if let downtime: Downtime = downtime(of: failure) {
+      let isAnsweredAfterRestart: Bool =
+        failure.call.map { $0.reply != nil && isOldRequest($0, after: downtime) } ?? false
       return Example(
         summary: "\(start) in time. \(downtime.text).",
         lines: lines(of: failure, replyNote: "too late"),
-        cause: "Maelstrom \(downtime.kind == .kill ? "killed" : "paused") the node.")
+        cause: "Maelstrom \(downtime.kind == .kill ? "killed" : "paused") the node."
+          + (isAnsweredAfterRestart ? " \(Self.adviceOnOldRequests)" : ""))
     }
     if let call: Call = failure.call, call.reply != nil {
       return Example(

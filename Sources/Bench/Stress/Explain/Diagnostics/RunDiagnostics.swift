@@ -28,8 +28,6 @@ struct RunDiagnostics {
   static let silenceMin: Int64 = 1_000_000_000
   /// A running node is expected to answer within this time, which is the shortest timeout of any workload.
   private static let answerNanoseconds: Int64 = 1_000_000_000
-  /// After this time, the client of a request may be gone.
-  private static let clientTimeoutNanoseconds: Int64 = 5_000_000_000
 
   let operations: StoredOperations
   let downtimes: Downtimes
@@ -41,12 +39,12 @@ struct RunDiagnostics {
 
   /// Returns the problems, the most fundamental first.
   func anomalies() -> [Anomaly] {
-    let silent: [Silence] = silentNodes()
+    let silent: [Silence] = silences()
     let explainedNodes: Set<NameNumber> = Set(silent.map(\.node) + exitedNodes)
     let silence: [Anomaly] = anomaly(
       .nodeSilent, count: silent.count, silent.prefix(Self.exampleCount).map(describeSilence))
     return exitAnomalies() + silence + notStarted(explainedNodes: explainedNodes)
-      + failedRequests(explainedNodes: explainedNodes)
+      + failedRequests(besides: silent)
   }
 
   /// Returns one anomaly, or none if there are no examples.
@@ -84,6 +82,8 @@ struct RunDiagnostics {
     downtimes.first(of: journal.names.text(of: node), during: time...time + Self.answerNanoseconds)
   }
 
+  func number(of node: String) -> NameNumber { journal.names.number(of: Array(node.utf8)) }
+
   // MARK: Nodes that exited
 
   var exitedNodes: [NameNumber] { (log?.exits ?? []).map { number(of: $0.node) } }
@@ -107,92 +107,6 @@ struct RunDiagnostics {
     case 129...159: "The status usually means that signal \(status - 128) ended the process."
     default: "The program exited with an error, such as an uncaught exception; see its stderr."
     }
-  }
-
-  // MARK: Nodes that went silent
-
-  /// A node from which Maelstrom received nothing more.
-  private struct Silence {
-    let node: NameNumber
-    /// The requests that it received since.
-    let unanswered: [Call]
-    /// Its last line, if Maelstrom rejected that.
-    let rejectedLine: RejectedLine?
-  }
-
-  var silentNodeNames: [String] { silentNodes().map { journal.names.text(of: $0.node) } }
-
-  func number(of node: String) -> NameNumber { journal.names.number(of: Array(node.utf8)) }
-
-  private func silentNodes() -> [Silence] {
-    var later: [NameNumber: [Call]] = [:]
-    for call in journal.unansweredCalls
-    where call.sentAt > journal.lastSent[call.node]?.time ?? .min {
-      later[call.node, default: []].append(call)
-    }
-    let rejectedLines: [RejectedLine] = log?.rejectedLines ?? []
-    let suspects: Set<NameNumber> = Set(later.keys).union(rejectedLines.map { number(of: $0.node) })
-    let ended: [NameNumber] = exitedNodes
-    return suspects.sorted().compactMap { node in
-      let rejectedLine: RejectedLine? = rejectedLines.first { number(of: $0.node) == node }
-      // In an incomplete journal, the node's later messages may be missing.
-      let unanswered: [Call] = journal.isComplete ? (later[node] ?? []).sorted(on: \.sentAt) : []
-      let whileRunning: [Call] = unanswered.filter {
-        downtime(of: node, forRequestAt: $0.sentAt - journal.clock) == nil
-      }
-      let start: Int64 = whileRunning.first?.sentAt ?? 0
-      let isSilent: Bool = (whileRunning.last?.sentAt ?? 0) - start >= Self.silenceMin
-      guard rejectedLine != nil || isSilent && !ended.contains(node) else { return nil }
-      return Silence(node: node, unanswered: unanswered, rejectedLine: rejectedLine)
-    }
-  }
-
-  private func describeSilence(_ silence: Silence) -> Example {
-    let name: String = journal.names.text(of: silence.node)
-    let diagnosis: RejectedLine.Diagnosis? = log.flatMap {
-      silence.rejectedLine?.diagnosis($0, journal)
-    }
-    var sentences: [String] = diagnosis.map { [$0.text] } ?? []
-    var lines: [ExplainedLine] =
-      diagnosis?.lateCall.map { [request($0, "not answered in time")] } ?? []
-    if journal.isComplete {
-      let count: Int = silence.unanswered.count
-      let last: String =
-        journal.lastSent[silence.node].map {
-          "Maelstrom received \(name)'s last message "
-            + ($0.time < journal.clock
-              ? "before the load began" : "at \(ExplainedLine.seconds($0.time - journal.clock)) s")
-        } ?? "Maelstrom received no message from \(name)"
-      let requests: String = Quantity.counted(count, "request")
-      sentences.append(last + (count == 0 ? "." : ", and \(requests) went unanswered after that."))
-      lines += lastLines(of: silence.node)
-      if let first: Call = silence.unanswered.first {
-        lines.append(request(first, count == 1 ? "no answer" : "no answer, nor to later requests"))
-      }
-    }
-    let stall: String =
-      "Possibly the node is in a deadlock, or waits for a message that never comes; or "
-      + "its handler fails or is missing; or it does not flush stdout."
-      + (log == nil ? " Or Maelstrom rejected one of its lines, which jepsen.log would show." : "")
-      + (exitedNodes.isEmpty
-        ? "" : " Or it exited too: Maelstrom reports only one node that exited.")
-    return Example(
-      summary: sentences.joined(separator: " "), lines: lines.sorted(on: \.time),
-      cause: diagnosis.map { $0.cause + pauseRemark(on: $0, of: name) } ?? stall)
-  }
-
-  /// Returns a further sentence for the cause of a late reply; it is empty unless the node was paused.
-  private func pauseRemark(on diagnosis: RejectedLine.Diagnosis, of node: String) -> String {
-    if let sent: Int64 = diagnosis.lateCall.map({ $0.sentAt - journal.clock }),
-      let pause: Downtime = downtimes.first(
-        of: node, during: sent...sent + Self.clientTimeoutNanoseconds),
-      pause.kind == .pause
-    {
-      return " \(pause.text), and must not answer the requests that timed out meanwhile."
-    }
-    let wasPaused: Bool = downtimes.all.contains { $0.node == node && $0.kind == .pause }
-    return diagnosis.mayBeLate && wasPaused
-      ? " \(node) was paused in this run, which can make a reply late." : ""
   }
 
   // MARK: Lines

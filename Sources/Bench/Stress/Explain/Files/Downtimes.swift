@@ -22,6 +22,8 @@ struct Downtimes {
     let start: Int64
     /// `nil` if the run ended first.
     var end: Int64?
+    /// The first line of the operation that ends the downtime; a restarted node can send messages from then on.
+    var earliestEnd: Int64?
 
     /// `n1 was paused from 1.204518 s until the end of the run`.
     var text: String {
@@ -56,6 +58,12 @@ struct Downtimes {
     byNode.values.joined().sorted { ($0.start, $0.node) < ($1.start, $1.node) }
   }
 
+  /// Returns the kill that has ended the process of a node after this number of restarts, if there is one.
+  func kill(of node: String, afterRestarts count: Int) -> Downtime? {
+    let kills: [Downtime] = byNode[node]?.filter { $0.kind == .kill } ?? []
+    return kills.indices.contains(count) ? kills[count] : nil
+  }
+
   /// Returns the first downtime of a node that can have delayed or lost a request that waited in this period.
   func first(of node: String, during period: ClosedRange<Int64>) -> Downtime? {
     byNode[node]?.first {
@@ -74,7 +82,9 @@ struct Downtimes {
       byNode[node, default: []].append(Downtime(node: node, kind: kind, start: start))
     }
     func endDowntime(at time: Int64) {
-      if let last: Int = byNode[node]?.indices.last { byNode[node]?[last].end = time }
+      guard let last: Int = byNode[node]?.indices.last else { return }
+      byNode[node]?[last].earliestEnd = start
+      byNode[node]?[last].end = time
     }
     switch (name, active) {
     case (.pause, nil): beginDowntime(.pause)

@@ -23,7 +23,7 @@ struct RunLog: Sendable {
   private(set) var nodes: [String] = []
   /// The nodes that exited before the test ended, with their exit statuses.
   private(set) var exits: [(node: String, status: Int?)] = []
-  /// For each node, the line after which Maelstrom stopped reading its stdout.
+  /// For each process of a node, the line after which Maelstrom stopped reading its stdout.
   private(set) var rejectedLines: [RejectedLine] = []
   /// Maelstrom's reason if the test itself crashed.
   private(set) var crash: String?
@@ -34,6 +34,9 @@ struct RunLog: Sendable {
 
   /// When each node was started, in the log's milliseconds.
   private var startTimes: [String: Int64] = [:]
+  /// How often each node has been started since the load began.
+  private var restartCounts: [String: Int] = [:]
+  private var hasLoadBegun: Bool = false
   /// Whether the load is over, after which clients and nodes leave the network.
   private var isOver: Bool = false
 
@@ -53,6 +56,9 @@ struct RunLog: Sendable {
       readWarning(record)
     } else if begins("jepsen.core: Relative time begins") {
       areNodesInitialized = true
+      hasLoadBegun = true
+    } else if hasLoadBegun, let node: String = record.launchedNode {
+      restartCounts[node, default: 0] += 1
     } else if begins("jepsen.core: Run complete") || begins("maelstrom.db: Tearing down") {
       isOver = true
     } else if begins("maelstrom.db: Setting up ") {
@@ -95,9 +101,11 @@ struct RunLog: Sendable {
     let thread: String = record.thread
     if thread.hasSuffix(" stdout") {
       let node: String = String(thread.dropLast(" stdout".count))
-      guard !rejectedLines.contains(where: { $0.node == node }) else { return }
+      let restartCount: Int = restartCounts[node] ?? 0
+      guard !rejectedLines.contains(where: { $0.node == node && $0.restartCount == restartCount })
+      else { return }
       let line: RejectedLine = RejectedLine(
-        node: node, warning: text,
+        node: node, restartCount: restartCount, warning: text,
         millisecondsSinceStart: startTimes[node].flatMap { start in
           record.milliseconds.map { $0 - start }
         })

@@ -1,0 +1,138 @@
+import MKExplaining
+import Testing
+
+@testable import MKStress
+
+/// `stress explain` knows that Maelstrom delivers old requests to a restarted node, and reads that node again.
+@Suite struct RestartTests {
+  private static let advice = "id is lower than that of init"
+
+  /// A run of one node with its log; each timeout replaces the client.
+  private struct Run {
+    var writer: StoreWriter
+    private var log =
+      LogText.head() + Self.launch + LogText.info("jepsen.core: Relative time begins")
+    private var process = 0
+    private static let launch = LogText.info("maelstrom.process: launching ./node []")
+      .replacing("test runner", with: "node n0")
+
+    init() throws {
+      writer = try StoreWriter()
+      writer.setUp("init", reply: [("type", .string("init_ok")), ("in_reply_to", .integer(1))])
+    }
+
+    mutating func echo(_ number: Int) { append(.echo(number)) }
+
+    /// Returns the number of the client that has timed out.
+    @discardableResult mutating func timeOut() -> Int {
+      append(.echo(0, type: "info", error: ":net-timeout"))
+      writer.wait(seconds: 6)
+      process += 1
+      return process
+    }
+
+    mutating func kill() { writer.nemesis("kill", #"{"n0" :killed}"#) }
+
+    mutating func start() {
+      let client = "c\(1_000 + writer.history.count)"
+      log += Self.launch
+      writer.nemesis("start", #"{"n0" :started}"#) { writer in
+        writer.appendUnansweredInit(to: "n0", from: client)
+        writer.appendMessage(
+          [("type", .string("init_ok")), ("in_reply_to", .integer(1))], to: client)
+      }
+      writer.wait(seconds: 1)
+    }
+
+    mutating func reject(replyTo client: Int, number: Int) {
+      let reply =
+        #":src "n0", :dest "c\#(client)", :body {:type "echo_ok", :in_reply_to \#(number)}"#
+      log += LogText.rejection(LogText.invalid("dest", reply))
+    }
+
+    func diagnostics() throws -> [Anomaly] { try writer.read(log: log).diagnostics }
+
+    private mutating func append(_ operation: StoreWriter.Operation) {
+      var operation = operation
+      operation.process = process
+      writer.append(operation)
+    }
+  }
+
+  /// A run in which Maelstrom has rejected a late reply, and has restarted the node after a second timeout.
+  private func restartedRun() throws -> Run {
+    var run = try Run()
+    run.echo(111)
+    run.reject(replyTo: run.timeOut(), number: 2)
+    run.timeOut()
+    run.kill()
+    run.start()
+    run.echo(222)
+    return run
+  }
+
+  @Test(arguments: [true, false]) func aReplyToAnOldRequestNamesTheKill(hasJournal: Bool) throws {
+    var run = try Run()
+    run.echo(1)
+    run.kill()
+    let client = run.timeOut()
+    run.start()
+    run.reject(replyTo: client, number: 2)
+    run.timeOut()
+    if !hasJournal { run.writer.removeJournal() }
+    let anomalies = try run.diagnostics()
+    #expect(anomalies.map { $0.kind.rawValue } == ["node-not-heard"])
+    let silence = try #require(anomalies.first)
+    #expect(silence.cause.contains("killed") && silence.cause.contains(Self.advice))
+    #expect(silence.explanations[0].summary.contains("n0 was down from"))
+  }
+
+  @Test(arguments: [true, false])
+  func aTimeoutGetsTheAdviceIfTheRestartedNodeHasAnsweredIt(isAnswered: Bool) throws {
+    var run = try Run()
+    run.kill()
+    run.timeOut()
+    run.start()
+    if isAnswered {
+      run.writer.appendMessage(
+        [("type", .string("echo_ok")), ("in_reply_to", .integer(1))], to: "c1")
+    }
+    run.echo(1)
+    #expect(try run.diagnostics().map { $0.cause.contains(Self.advice) } == [isAnswered])
+  }
+
+  @Test(arguments: [true, false]) func timeoutsAfterARestartAreReported(hasJournal: Bool) throws {
+    var run = try restartedRun()
+    for _ in 0..<3 {
+      run.timeOut()
+      run.echo(222)
+    }
+    if !hasJournal { run.writer.removeJournal() }
+    let anomalies = try run.diagnostics()
+    #expect(
+      anomalies.map { "\($0.kind.rawValue) \($0.count)" } == ["node-not-heard 1", "no-answer 3"])
+    let silence = try #require(anomalies.first)
+    #expect(!silence.cause.contains("killed"))
+    #expect(silence.explanations[0].summary.contains("again after its restart"))
+    #expect(silence.explanations[0].summary.contains("2 requests went unanswered") == hasJournal)
+    let text = silence.text(columnCount: nil)
+    #expect(text.contains("echo 111") == hasJournal && !text.contains("echo 222"))
+  }
+
+  @Test(arguments: [true, false]) func aRestartedNodeCanGoSilentAgain(isRejected: Bool) throws {
+    var run = try restartedRun()
+    run.timeOut()
+    run.echo(333)
+    let client = run.timeOut()
+    if isRejected { run.reject(replyTo: client, number: 2) }
+    run.timeOut()
+    let anomalies = try run.diagnostics()
+    #expect(
+      anomalies.map { "\($0.kind.rawValue) \($0.count)" } == ["node-not-heard 2", "no-answer 1"])
+    let silence = try #require(anomalies.first)
+    #expect(silence.explanations.map { $0.summary.contains("restart") } == [true, false])
+    // Neither late reply answers a request from before a restart.
+    #expect(!silence.cause.contains("killed") && silence.cause.contains("deadlock") != isRejected)
+    #expect(silence.text(columnCount: nil).contains("echo 333"))
+  }
+}
