@@ -57,8 +57,7 @@ package struct HistorySource {
     var records: LogRecords = LogRecords(file)
     var reader: LogReader = LogReader()
     while let record: LogRecord = try records.next() {
-      let bytes: [UInt8] = record.bytes
-      if let line: HistoryLine = reader.operation(in: record) { body(line, bytes.bytes) }
+      if let (line, bytes): LogReader.Entry = reader.entry(for: record) { body(line, bytes.bytes) }
     }
   }
 

@@ -6,11 +6,19 @@ extension OperationError {
   var errorText: String {
     let text: String = String(decoding: bytes.prefix(1000), as: UTF8.self)
     if let name: String = text.part(from: ":name :", to: ","), !text.hasPrefix("[:") {
-      return PrintableText.of(name, byteCountMax: 40)
+      return PrintableText.of(name, byteCountMax: 40) + (loggedText.map { " \($0)" } ?? "")
     }
     let members: Substring = text.prefix { $0 != "\n" }.dropFirst(2).dropLast()
     return PrintableText.of(
       String(members.hasSuffix(" nil") ? members.dropLast(4) : members), byteCountMax: 160)
+  }
+
+  /// The `:text` of the reply in an exception from `jepsen.log`, with its quotes.
+  private var loggedText: String? {
+    guard let marker: Range<Int> = bytes.firstRange(of: #":text ""#.utf8) else { return nil }
+    var scanner = EDNScanner(bytes.bytes)
+    scanner.position = marker.upperBound - 1
+    return (try? scanner.skipValue()).map { PrintableText.of(bytes[$0], byteCountMax: 120) }
   }
 
   /// What is wrong with a malformed reply, and the reply's body as Maelstrom prints it.
