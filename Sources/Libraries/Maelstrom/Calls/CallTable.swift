@@ -8,8 +8,8 @@ final class PendingCall {
   /// The timeout of each attempt, in nanoseconds.
   let timeout: UInt64
   let retry: Retry
-  /// The deadline for all attempts together; `nil` if there is none.
-  let end: Instant?
+  /// The deadline for all attempts together; `nil` if there is none, or while the first attempt is buffered.
+  var end: Instant?
   /// The `msg_id` of each attempt.
   var numbers: [Int] = []
   /// The timer that ends the timeout or the backoff.
@@ -21,14 +21,13 @@ final class PendingCall {
   fileprivate let waiter: Waiter<Message>
 
   init(
-    _ body: Body, to destination: String, timeout: UInt64, retry: Retry, at now: Instant,
-    timer: NodeTimer, _ waiter: Waiter<Message>
+    _ body: Body, to destination: String, timeout: UInt64, retry: Retry, timer: NodeTimer,
+    _ waiter: Waiter<Message>
   ) {
     self.body = body
     self.destination = destination
     self.timeout = timeout
     self.retry = retry
-    end = retry.limit.map { now + $0 }
     backoff = retry.backoffRange?.lowerBound ?? 0
     self.timer = timer
     self.waiter = waiter
@@ -61,6 +60,9 @@ struct CallTable {
 
   /// The pending call that sent the message with this `msg_id`, or `nil` if there is none.
   subscript(number: Int) -> PendingCall? { calls[number] }
+
+  /// The pending calls in the order of their numbers, once for each attempt.
+  var attempts: [PendingCall] { calls.sorted { $0.key < $1.key }.map(\.value) }
 
   mutating func end(
     _ call: PendingCall, _ result: Result<Message, any Error>, _ timers: inout NodeTimers

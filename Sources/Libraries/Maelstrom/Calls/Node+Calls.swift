@@ -9,7 +9,7 @@ extension Node {
   ///     let value = try reply.value("value", as: Int.self)
   ///
   /// `timeout` applies to each attempt, and `retry` determines whether an attempt without a reply is
-  /// repeated.
+  /// repeated. If the request is buffered (`NodeOptions.sendsImmediately`), their times begin at its release.
   ///
   /// - Throws: the `RPCError` of an error reply; an `RPCError` with code 0 if no reply arrives in time;
   ///   `CancellationError` if the task is cancelled; `EncodingError` if a member cannot be encoded.
@@ -23,7 +23,7 @@ extension Node {
   /// Sends a request with the given body to a node or a service, and waits for the reply.
   ///
   /// `timeout` applies to each attempt, and `retry` determines whether an attempt without a reply is
-  /// repeated.
+  /// repeated. If the request is buffered (`NodeOptions.sendsImmediately`), their times begin at its release.
   ///
   /// - Throws: the `RPCError` of an error reply; an `RPCError` with code 0 if no reply arrives in time;
   ///   `CancellationError` if the task is cancelled; `EncodingError` if a member cannot be encoded.
@@ -37,15 +37,15 @@ extension Node {
       return try await Waiter.wait(on: executor) { waiter in
         attempt(
           PendingCall(
-            body, to: destination, timeout: timeout.nanoseconds, retry: retry, at: clock(),
-            timer: timer, waiter))
+            body, to: destination, timeout: timeout.nanoseconds, retry: retry, timer: timer, waiter)
+        )
       }
     } onCancel: {
       Task(executorPreference: executor) { await self.cancelCall(timer) }
     }
   }
 
-  /// Sends one attempt of a call and starts its timeout.
+  /// Sends one attempt of a call and starts its timeout, or buffers it.
   private func attempt(_ call: PendingCall) {
     let number = calls.makeNumber(for: call)
     do {
@@ -55,6 +55,17 @@ extension Node {
       return
     }
     call.isBackingOff = false
+    if canSend {
+      startTimeout(of: call)
+    } else {
+      // A cancellation finds the call by its timer.
+      timers.hold(call.timer, .call(call))
+    }
+  }
+
+  /// Starts the timeout of an attempt that has just been sent; the first one also starts the limit for all attempts.
+  func startTimeout(of call: PendingCall) {
+    if call.end == nil, let limit: UInt64 = call.retry.limit { call.end = clock() + limit }
     wait(call, call.timeout)
   }
 

@@ -17,8 +17,8 @@ public struct Retry: Sendable {
   /// `pause` to `pauseMax`, and each one is randomly shortened by up to half, so that callers do not retry in
   /// lockstep.
   ///
-  /// The call fails once `limit` has elapsed. If `limit` is `nil`, it is retried until a reply arrives or the
-  /// task is cancelled.
+  /// The call fails once `limit` has elapsed since its first attempt was sent. If `limit` is `nil`, it is retried
+  /// until a reply arrives or the task is cancelled.
   public static func idempotent(
     for limit: Duration? = nil, pause: Duration = .milliseconds(100),
     atMost pauseMax: Duration = .seconds(2)

@@ -17,7 +17,7 @@ extension Node {
     }
   }
 
-  /// Releases the buffered messages.
+  /// Releases the buffered messages, and starts the timeouts of the calls among them.
   func releaseBufferedMessages() {
     guard !canSend else { return }
     canSend = true
@@ -26,6 +26,7 @@ extension Node {
       output.lines.literal(line.bytes)
     }
     bufferedLines = []
+    for call in calls.attempts { startTimeout(of: call) }
   }
 
   /// Sends a reply with the given body to a message whose handler returned `.nothing`.

@@ -62,6 +62,11 @@ struct NodeTimers {
     dropOutdated()
   }
 
+  /// Gives a timer its event but no due time, so that it can be removed before it is set.
+  mutating func hold(_ timer: NodeTimer, _ event: Event) {
+    events[timer.number] = (event, .distantFuture)
+  }
+
   /// Sets the timers that were created before `init`.
   mutating func begin(at now: Instant) {
     hasBegun = true
