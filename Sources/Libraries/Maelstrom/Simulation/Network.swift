@@ -134,7 +134,8 @@ public final class Network {
     let end = clock.now + duration.nanoseconds
     while !isDone() {
       guard let (event, due) = events.popDue(at: end) else {
-        clock.move(to: end)
+        // An action that waits for a reply may have advanced the clock beyond the end.
+        clock.move(to: max(end, clock.now))
         break
       }
       clock.move(to: max(due, clock.now))
@@ -147,6 +148,8 @@ public final class Network {
   package var isQuiescent: Bool { events.next == nil }
 
   /// Schedules an action to run after a delay in virtual time.
+  ///
+  /// If the action advances the time, as `NetworkClient.call` does, the enclosing run lasts until it returns.
   public func after(_ delay: Duration, _ action: @escaping () -> Void) {
     events.add(.action(action), at: clock.now + delay.nanoseconds)
   }

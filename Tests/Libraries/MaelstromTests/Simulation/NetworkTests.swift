@@ -200,4 +200,20 @@ import Testing
     while let (number, _) = queue.popDue(at: .distantFuture) { order.append(number) }
     #expect(order == expected.sorted { ($0.time, $0.number) < ($1.time, $1.number) }.map(\.number))
   }
+
+  @Test func aCallInAnActionCanOutlastTheEnclosingRun() throws {
+    let network = try Network.simulated(seed: 1, nodes: 1) { node in
+      node.on("slow") { _ in
+        try await node.sleep(for: .milliseconds(200))
+        return .reply("slow_ok")
+      }
+    }
+    let client = network.client()
+    var reply: Message?
+    network.after(.milliseconds(900)) { reply = try? client.call("slow", to: "n0") }
+    network.run(for: .seconds(1))
+    #expect(reply?.type == "slow_ok" && network.time == .milliseconds(1_100))
+    network.run(for: .seconds(1))
+    #expect(network.time == .milliseconds(2_100))
+  }
 }
