@@ -37,7 +37,8 @@ extension Node {
     let host = ProcessHost(name: options.programName, isWakeable: true)
     let node = Node(
       options, seed: .random(in: .min ... .max), clock: { host.now }, wallClock: { WallClock.now },
-      unreadByteCount: { host.unreadByteCount }, wake: { host.wake() })
+      unreadByteCount: { host.unreadByteCount }, writeStandardError: { host.report($0) },
+      wake: { host.wake() })
     let end = try node.pipeline(on: host, program).run()
     if let problem = end.problem { throw Failure(description: problem) }
   }

@@ -37,6 +37,8 @@ public actor Node {
   nonisolated let wallClock: @Sendable () -> Instant
   /// Returns the number of bytes that the host has written and its reader has not consumed yet.
   private nonisolated let unreadByteCount: @Sendable () -> Int
+  /// Writes a line to the host's standard error.
+  private nonisolated let writeStandardError: @Sendable (String) -> Void
 
   /// The serial executor that runs the node's jobs on the node's thread.
   public nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -69,12 +71,14 @@ public actor Node {
   init(
     _ options: NodeOptions, seed: UInt64, clock: @escaping @Sendable () -> Instant,
     wallClock: @escaping @Sendable () -> Instant,
-    unreadByteCount: @escaping @Sendable () -> Int, wake: @escaping @Sendable () -> Void
+    unreadByteCount: @escaping @Sendable () -> Int,
+    writeStandardError: @escaping @Sendable (String) -> Void, wake: @escaping @Sendable () -> Void
   ) {
     self.options = options
     self.clock = clock
     self.wallClock = wallClock
     self.unreadByteCount = unreadByteCount
+    self.writeStandardError = writeStandardError
     random = NodeRandom(seed: seed)
     executor = NodeExecutor(wake: wake)
   }
@@ -175,10 +179,12 @@ public actor Node {
 
   /// Writes a line to standard error, which Maelstrom saves as the node's log.
   ///
+  /// The line is written at once, so it survives a trap later in the same handler.
+  ///
   /// The node does not wait for a full pipe or socket. There, a line may be dropped, and one of more than 4,096
   /// bytes may be truncated, or mixed with the lines of other processes. A file or a terminal gets a line in one
   /// write. Lines are dropped while a terminal is stopped, but one whose reader has stalled can block the node.
   public func writeLog(_ line: String) {
-    output.logLines.append(line)
+    if !options.isQuiet { writeStandardError(line) }
   }
 }

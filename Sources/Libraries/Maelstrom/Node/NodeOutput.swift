@@ -10,12 +10,10 @@ struct NodeOutput: ~Copyable {
   var lines: JSONEmitter = JSONEmitter(capacity: 4096)
   /// The number of replies so far.
   var replyCount: Int = 0
-  /// Lines for standard error.
-  var logLines: [String] = []
   /// The number of bytes written in earlier turns.
   private(set) var written: WrittenOutput = WrittenOutput()
 
-  /// Moves the output lines and the standard error lines to the outbox.
+  /// Moves the lines to the outbox.
   mutating func move(into outbox: inout Outbox, at now: Instant) {
     written.add(lines.count, at: now)
     if outbox.lines.count == 0 {
@@ -24,8 +22,5 @@ struct NodeOutput: ~Copyable {
       outbox.lines.literal(lines.bytes)
       lines.removeAll(keepingCapacity: 4 * Outbox.byteCountMax)
     }
-    guard !logLines.isEmpty else { return }
-    outbox.logLines += logLines
-    logLines.removeAll()
   }
 }

@@ -39,7 +39,7 @@ package final class SimulatedNode {
     // The simulation is single-threaded, so `wake` has nothing to do.
     let node = Node(
       options, seed: seed, clock: { host.now }, wallClock: { host.wallClock },
-      unreadByteCount: { host.unreadByteCount }, wake: {})
+      unreadByteCount: { host.unreadByteCount }, writeStandardError: { host.report($0) }, wake: {})
     var worker = try node.pipeline(on: host, program).soleWorker()
     self.host = host
     executor = node.executor

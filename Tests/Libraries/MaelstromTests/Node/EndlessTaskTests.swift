@@ -94,7 +94,7 @@ import Testing
     let host = SlowlyReadHost(clock: clock)
     let node = Node(
       NodeOptions(), seed: 1, clock: { host.now }, wallClock: { host.now }, unreadByteCount: { 0 },
-      wake: {})
+      writeStandardError: { _ in }, wake: {})
     let pipeline = node.pipeline(on: host) { [clock] node in
       node.onInit {
         let worker = Worker()
