@@ -18,6 +18,8 @@ final class PendingCall {
   var isBackingOff = false
   /// The length of the next backoff before jitter, in nanoseconds.
   var backoff: UInt64
+  /// The latest error 11 that has answered an attempt.
+  var latestError: RPCError?
   fileprivate let waiter: Waiter<Message>
 
   init(
@@ -31,6 +33,19 @@ final class PendingCall {
     backoff = retry.backoffRange?.lowerBound ?? 0
     self.timer = timer
     self.waiter = waiter
+  }
+
+  /// The error of a call whose time is up.
+  ///
+  /// It is indefinite even after an error 11, because another attempt may still take effect.
+  var timeoutError: RPCError {
+    guard let latestError else {
+      return RPCError(.timeout, "\(destination) has not answered \"\(body.type)\"")
+    }
+    return RPCError(
+      .timeout,
+      "\"\(body.type)\" has not succeeded in time; the latest answer of \(destination) was "
+        + "error \(latestError.code.rawValue) (\(latestError))")
   }
 }
 

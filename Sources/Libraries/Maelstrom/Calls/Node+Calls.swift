@@ -78,8 +78,7 @@ extension Node {
   /// Handles a call's expired timer by backing off, retrying, or failing the call.
   func handleTimeout(of call: PendingCall) {
     guard call.retry.backoffRange != nil, call.end.map({ clock() < $0 }) ?? true else {
-      let error = RPCError(.timeout, "\(call.destination) has not answered \"\(call.body.type)\"")
-      calls.end(call, .failure(error), &timers)
+      calls.end(call, .failure(call.timeoutError), &timers)
       return
     }
     // Do not resend a message that may still be queued in the output.
@@ -100,6 +99,7 @@ extension Node {
     switch RPCError(reply) {
     case nil: calls.end(call, .success(reply), &timers)
     case let error? where error.code == .temporarilyUnavailable && call.retry.backoffRange != nil:
+      call.latestError = error
       if !call.isBackingOff { backOff(call) }
     case let error?: calls.end(call, .failure(error), &timers)
     }

@@ -95,6 +95,17 @@ import Testing
         == [answer(#""code":22,"text":"""#)])
   }
 
+  @Test func aLimitedRetryQuotesTheLatestError11() throws {
+    let transcript = try caller(retry: .idempotent(for: .seconds(1)))
+    transcript.send(#"{"type":"error","code":11,"text":"starting","in_reply_to":1}"#, from: "n1")
+    #expect(transcript.wait(.milliseconds(101)) == [call(2)])
+    transcript.send(#"{"type":"error","code":11,"text":"no leader","in_reply_to":2}"#, from: "n1")
+    let text =
+      #"\"read\" has not succeeded in time; the latest answer of n1 was error 11 "#
+      + "(temporarily-unavailable: no leader)"
+    #expect(transcript.wait(.seconds(1)).last == answer(#""code":0,"text":"\#(text)""#))
+  }
+
   @Test func aCancelledCallEnds() throws {
     let transcript = try Transcript { node in
       node.on("race") { _ in
