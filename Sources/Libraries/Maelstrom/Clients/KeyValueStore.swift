@@ -95,6 +95,8 @@ public struct KeyValueStore: Sendable {
   ///
   /// If `createsKey` is true, a missing key is created regardless of `old`; `lww-kv` ignores this option.
   ///
+  /// A `Set` is encoded in no fixed order, so the comparison can fail for an equal set; use `update` for it.
+  ///
   /// - Throws: `RPCError` with code 22 if the value is not `old`, or code 20 if the key does not exist. On
   ///   `seq-kv` either may be caused by a stale state.
   nonisolated(nonsending) public func compareAndSwap(
