@@ -24,9 +24,9 @@ import Testing
     mutating func echo(_ number: Int) { append(.echo(number)) }
 
     /// Returns the number of the client that has timed out.
-    @discardableResult mutating func timeOut() -> Int {
+    @discardableResult mutating func timeOut(waiting seconds: Int64 = 6) -> Int {
       append(.echo(0, type: "info", error: ":net-timeout"))
-      writer.wait(seconds: 6)
+      writer.wait(seconds: seconds)
       process += 1
       return process
     }
@@ -134,5 +134,13 @@ import Testing
     // Neither late reply answers a request from before a restart.
     #expect(!silence.cause.contains("killed") && silence.cause.contains("deadlock") != isRejected)
     #expect(silence.text(columnCount: nil).contains("echo 333"))
+  }
+
+  @Test func aRequestInFlightBelongsToTheSilenceThatFollows() throws {
+    var run = try restartedRun()
+    let client = run.timeOut(waiting: 0)
+    run.echo(333)
+    run.reject(replyTo: client, number: 2)
+    #expect(try run.diagnostics().map { "\($0.kind.rawValue) \($0.count)" } == ["node-not-heard 2"])
   }
 }

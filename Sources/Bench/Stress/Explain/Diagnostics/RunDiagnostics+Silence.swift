@@ -17,7 +17,8 @@ extension RunDiagnostics {
     let node: NameNumber
     /// The times in the history of the requests whose timeouts are not reported separately.
     ///
-    /// For the first silence of a node, they begin with the run.
+    /// For the first silence of a node, they begin with the run. For a later one, they include the requests that
+    /// may have been in flight at its beginning.
     let requestTimes: Range<Int64>
     /// When a restart ended the period; `nil` if it lasted to the end of the run.
     fileprivate let restartTime: Int64?
@@ -69,13 +70,14 @@ extension RunDiagnostics {
     let nextKill: Downtime? = line.flatMap(kill(after:))
     let end: Int64 = nextKill?.earliestEnd ?? .max
     let lastMessage: NetJournal.SentMessage? = lastMessage(of: node, before: nextKill?.earliestEnd)
-    let lowerBounds: [Int64?] = [
-      lastMessage.map { $0.time - journal.clock }, line.flatMap(kill(before:))?.earliestEnd,
-      previous?.requestTimes.upperBound,
-    ]
-    let period: Range<Int64> = (lowerBounds.compactMap(\.self).max() ?? .min)..<end
+    let restart: Int64 =
+      line.flatMap(kill(before:))?.earliestEnd ?? previous?.requestTimes.upperBound ?? .min
+    let lastTime: Int64? = lastMessage.map { $0.time - journal.clock }
+    let period: Range<Int64> = max(restart, lastTime ?? .min)..<end
+    let earliestInFlight: Int64 = max(restart, lastTime.map { $0 - Self.answerNanoseconds } ?? .min)
     return Silence(
-      node: node, requestTimes: previous == nil ? .min..<end : period, restartTime: nextKill?.end,
+      node: node, requestTimes: (previous == nil ? .min : earliestInFlight)..<end,
+      restartTime: nextKill?.end,
       lastMessage: lastMessage,
       unanswered: unanswered.filter { period.contains($0.sentAt - journal.clock) }
         .sorted(on: \.sentAt),

@@ -27,7 +27,7 @@ struct RunDiagnostics {
   /// A node that is silent for less than this may only have had nothing to send.
   static let silenceMin: Int64 = 1_000_000_000
   /// A running node is expected to answer within this time, which is the shortest timeout of any workload.
-  private static let answerNanoseconds: Int64 = 1_000_000_000
+  static let answerNanoseconds: Int64 = 1_000_000_000
 
   let operations: StoredOperations
   let downtimes: Downtimes
