@@ -169,6 +169,20 @@ import Testing
     #expect(transcript.initialize().count == 1)
   }
 
+  @Test(
+    arguments: [#""node_id":3"#, #""node_id":"n0","node_ids":[]"#],
+    [(#""dest":"n7","#, "n7"), (#""dest":"n\"7","#, #"n\"7"#), ("", "")])
+  func aBadInitIsRefusedWithItsDestinationAsTheSource(
+    members: String, destination: (member: String, name: String)
+  ) throws {
+    let transcript = try Transcript(isInitialized: false) { _ in }
+    let output = transcript.line(
+      #"{"src":"c0",\#(destination.member)"body":{"type":"init","msg_id":1,\#(members)}}"#)
+    let start = #"{"src":"\#(destination.name)","dest":"c0","body":{"type":"error","code":12"#
+    #expect(output.map { $0.hasPrefix(start) } == [true], "\(output)")
+    #expect(transcript.initialize().map { $0.hasPrefix(#"{"src":"n0""#) } == [true])
+  }
+
   /// The node reuses the memory of a body, unless a handler has retained the message.
   @Test func aRetainedMessageIsNotOverwrittenByLaterOnes() throws {
     let transcript = try Transcript { node in
