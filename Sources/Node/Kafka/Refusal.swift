@@ -91,7 +91,8 @@ extension Refusal {
     emitter.literal("\\\"\"")
   }
 
-  private var message: String {
+  /// The reason in words.
+  var message: String {
     switch self {
     case .invalidJSON(let error): "the line is not valid JSON: \(error.description)"
     case .lineTooLong(let limit): "the line is longer than the \(limit) bytes of --max-line-bytes"

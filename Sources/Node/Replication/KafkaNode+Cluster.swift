@@ -44,7 +44,10 @@ extension KafkaNode {
       case .refuse(.lineTooLong(let limit)) where peer != nil: throw .tooLong(limit: limit)
       case .refuse(let refusal) where peer != nil:
         // Two nodes that answered each other's errors would never stop.
-        throw .refused(code: refusal.code.rawValue)
+        if case .unknownType(let type) = refusal, text.unescaped(type) == Array("error".utf8) {
+          throw .errorReply
+        }
+        throw .invalidRequest(refusal)
       default: return false
       }
     } catch {

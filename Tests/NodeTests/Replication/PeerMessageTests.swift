@@ -51,7 +51,11 @@ import Testing
     (log(#""key":"k","floor":4,"records":[[0]]"#), "a record is not of the form"),
     (log(#""key":"k","floor":4,"records":[[]]"#), "a record is not of the form"),
     (log(#""key":"k","floor":4,"records":[5]"#), "its body is malformed"),
-    (#""type":"error","code":12"#, "it is refused with error 10"),
+    // A peer gets no error reply, so the report names none.
+    (#""type":"error","code":11,"text":"not yet""#, "it is an error reply"),
+    (#""type":"error","code":12"#, "it is an error reply"),
+    (#""type":"gossip","msg_id":1"#, "unknown request type"),
+    (#""msg_id":1"#, "the field \"type\" is missing"),
   ])
   func anInvalidMessageIsReportedAndDroppedWithoutEffect(_ body: String, _ reason: String) {
     #expect(cluster.receive(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)

@@ -252,8 +252,10 @@ enum ReplicateError: Error, CustomStringConvertible {
   case invalidOffsets
   /// The line exceeds `--max-line-bytes`.
   case tooLong(limit: Int)
+  /// The peer has answered a message with an error, as it does before its `init`.
+  case errorReply
   /// A client would get an error reply for it.
-  case refused(code: Int64)
+  case invalidRequest(Refusal)
 
   var description: String {
     switch self {
@@ -264,7 +266,8 @@ enum ReplicateError: Error, CustomStringConvertible {
     case .invalidOffsets:
       "invalid offsets for this sender; give all nodes the same \"node_ids\" in the same order"
     case .tooLong(let limit): "it is longer than the \(limit) bytes of --max-line-bytes"
-    case .refused(let code): "it is refused with error \(code)"
+    case .errorReply: "it is an error reply"
+    case .invalidRequest(let refusal): refusal.message
     }
   }
 }
