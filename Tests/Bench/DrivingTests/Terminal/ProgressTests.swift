@@ -44,7 +44,7 @@ import Testing
         not-json by n1 at 1.50 ms: A line on stdout is not JSON; log output belongs on stderr. \
         (expected a value at byte 0)
           got it
-          Maelstrom stops reading the node's stdout for the rest of the test.
+          Maelstrom stops reading the node's stdout until the node is restarted.
         """)
   }
 

@@ -39,6 +39,22 @@ import Testing
     #expect(!result.output.contains("by n1"))
   }
 
+  @Test func aRestartedNodeIsReadAgainAfterARejectedLine() throws {
+    let result = try shell(
+      #"""
+      printf '%s\n' '{"options":["-w","echo","--node-count","2"]}' \
+        '{"src":"c1","dest":"n0","body":{"type":"echo","echo":"bad"}}' \
+        '{"begin":"kill","of":["n0"]}' '{"end":"kill"}' \
+        '{"src":"c3","dest":"n0","body":{"type":"echo","echo":"good"}}' >replay
+      "$0" --replay replay --keep-going --log-net-recv --bin /bin/sh -- -c \
+        '"$0" echo | while read -r line; do case $line in *bad*) echo oops; esac; echo "$line"; done' \
+        "${0%/*}/maelstrom-challenges" 2>&1
+      """#)
+    #expect(result.status == 1 && result.output.contains("not-json"), "\(result.output)")
+    #expect(result.output.contains(/echo_ok.*good/), "\(result.output)")
+    #expect(!result.output.contains(/not-initialized|failed to restart/), "\(result.output)")
+  }
+
   /// The node suspends the bench, which therefore reads `init_ok` and a much later message together.
   @Test(arguments: [("ok; sleep 0.4; hello", false), ("hello; sleep 0.4; ok", true)])
   func aDelayedBenchReportsOnlyAMessageThatWasEarly(steps: String, isEarly: Bool) throws {
