@@ -24,7 +24,7 @@ package enum KafkaFinding {
   /// No poll returned an acknowledged value, although one returned `laterRead`.
   case lost(VersionOrder.Entry, laterRead: VersionOrder.Entry?)
   /// No poll returned an acknowledged value; `lastPolled` is the last record of its key that one did.
-  case unseen(ValueID, lastPolled: RecordLocation?, hasNodeStopped: Bool)
+  case unseen(ValueID, lastPolled: RecordLocation?, hasNodeStopped: Bool, hasFinalPollFailed: Bool)
   /// A value was sent after `high` had been acknowledged, and got a lower offset.
   case sentLaterBelow(low: ValueID, high: ValueID)
 

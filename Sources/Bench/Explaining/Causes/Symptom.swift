@@ -76,6 +76,8 @@ package enum Symptom: Sendable {
   case compareAndSet
   /// No read returned the value until the end of the run.
   case neverReturned
+  /// A final poll of the record's key failed.
+  case failedFinalPoll
 
   // What the messages of the services show; see `ServiceEvidence`.
 

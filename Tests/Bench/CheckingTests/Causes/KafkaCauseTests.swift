@@ -65,6 +65,26 @@ struct KafkaCauseTests {
     ]
   }
 
+  /// After a timeout, Maelstrom's next client polls no keys, and succeeds.
+  private var finalPollCases: [CauseCase] {
+    func timeout(of client: UInt32) -> Judgement {
+      Log(sending: 1).assign(client).poll(client, [], .info).poll(2, []).poll(2, []).judge()
+    }
+    let inLoad = Log(sending: 1).assign(1).assign(2).poll(1, [], .info)
+      .send(0, "k", 2, at: 1).poll(2, [], .info).assign(3).poll(3, []).poll(3, [])
+    let ofOtherKey = Log(sending: 1).assign(1).poll(1, []).assign(1, ["other"])
+      .poll(1, [], .info).poll(2, [])
+    let stopped = Log(sending: 1).assign(1).poll(1, [], .info).assign(2).poll(2, [], .info)
+    let (stored, short) = ("not stored", "stop before the end")
+    return [
+      CauseCase("unseen", timeout(of: 1), [], "final polls", stored, short),
+      CauseCase("unseen", timeout(of: 101), [], "final polls", stored, short),
+      CauseCase("unseen", inLoad.judge(), [], stored, short),
+      CauseCase("unseen", ofOtherKey.judge(), [], stored, short),
+      CauseCase("unseen", stopped.judge(), [], "last polls"),
+    ]
+  }
+
   private var clientCases: [CauseCase] {
     let remote = Log(sending: 1).send(100, "k", 2, at: 1).send(0, "k", 3, at: 2)
     let late = Log(sending: 1).send(0, "k", 3, at: 2).poll(1, "k", records([0, 2])).send(
@@ -129,7 +149,7 @@ struct KafkaCauseTests {
   }
 
   @Test func everyCauseIsPrintedOnlyWhereItFits() {
-    CauseCase.check(logCases + clientCases + readCases, cover: KafkaAnomaly.self)
+    CauseCase.check(logCases + finalPollCases + clientCases + readCases, cover: KafkaAnomaly.self)
   }
 
   @Test func aValueAtTwoOffsetsAccountsForTheStepsAroundIt() {
