@@ -143,4 +143,17 @@ import Testing
     run.reject(replyTo: client, number: 2)
     #expect(try run.diagnostics().map { "\($0.kind.rawValue) \($0.count)" } == ["node-not-heard 2"])
   }
+
+  @Test(arguments: [true, false]) func aLateRequestIsQuotedOnce(isFirstUnanswered: Bool) throws {
+    var run = try Run()
+    run.echo(1)
+    if !isFirstUnanswered { run.timeOut() }
+    run.reject(replyTo: run.timeOut(), number: isFirstUnanswered ? 2 : 1)
+    run.timeOut()
+    let silence = try #require(try run.diagnostics().first)
+    let earlier = isFirstUnanswered ? [] : ["no answer, nor to later requests"]
+    #expect(
+      silence.explanations[0].lines.map(\.note)
+        == ["the last message of n0"] + earlier + ["not answered in time"])
+  }
 }

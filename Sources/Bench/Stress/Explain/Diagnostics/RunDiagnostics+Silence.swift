@@ -108,16 +108,18 @@ extension RunDiagnostics {
     var sentences: [String] = []
     var lines: [ExplainedLine] = []
     var cause: String = causeOfStall
+    var lateCall: Call?
     if let log, let line: RejectedLine = silence.rejectedLine {
       let diagnosis: RejectedLine.Diagnosis = line.diagnosis(log, journal)
       sentences.append(diagnosis.text)
       if let kill: Downtime = kill(delaying: line, diagnosis) { sentences.append("\(kill.text).") }
-      if let call: Call = diagnosis.lateCall { lines.append(request(call, "not answered in time")) }
+      lateCall = diagnosis.lateCall
+      if let lateCall { lines.append(request(lateCall, "not answered in time")) }
       cause = self.cause(of: line, diagnosis)
     }
     if journal.isComplete {
       sentences.append(describeMessages(of: silence))
-      lines += self.lines(of: silence)
+      lines += self.lines(of: silence, besides: lateCall)
     }
     if let time: Int64 = silence.restartTime {
       sentences.append(
@@ -140,8 +142,8 @@ extension RunDiagnostics {
       + (silence.unanswered.isEmpty ? "." : ", and \(requests) went unanswered after that.")
   }
 
-  /// Returns the node's last message, and the first request that it did not answer.
-  private func lines(of silence: Silence) -> [ExplainedLine] {
+  /// Returns the node's last message, and the first request that it did not answer, unless that is already quoted.
+  private func lines(of silence: Silence, besides quoted: Call?) -> [ExplainedLine] {
     let limit: String = silence.restartTime == nil ? "" : " before the restart"
     let last: ExplainedLine? = silence.lastMessage.flatMap {
       sentLine(
@@ -149,7 +151,10 @@ extension RunDiagnostics {
     }
     let note: String =
       silence.unanswered.count == 1 ? "no answer" : "no answer, nor to later requests\(limit)"
-    return [last, silence.unanswered.first.map { request($0, note) }].compactMap(\.self)
+    let first: ExplainedLine? = silence.unanswered.first.flatMap {
+      $0.request == quoted?.request ? nil : request($0, note)
+    }
+    return [last, first].compactMap(\.self)
   }
 
   private var causeOfStall: String {
