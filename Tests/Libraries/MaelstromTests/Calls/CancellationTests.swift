@@ -92,4 +92,30 @@ import Testing
     #expect(transcript.send(#"{"type":"start"}"#) == [])
     #expect(transcript.logLines == ["ended"])
   }
+
+  /// A loop that ignores the error never lets a queued job run, so each such job would stay in memory.
+  @Test(arguments: ["call", "sleep"])
+  func aTaskThatIsAlreadyCancelledQueuesNoJob(operation: String) throws {
+    let transcript = try Transcript { node in
+      node.onInit {
+        withUnsafeCurrentTask { $0?.cancel() }
+        do {
+          if operation == "sleep" { return try await node.sleep(for: .zero) }
+          _ = try await node.call(Body("read"), to: "n1")
+        } catch is CancellationError {
+          node.writeLog(node.executor.hasJobs ? "ended with a queued job" : "ended")
+        }
+      }
+    }
+    #expect(transcript.logLines == ["ended"])
+  }
+
+  @Test func aCancelledSleepLeavesNoTimer() throws {
+    try cancelAtEachStep(sendsImmediately: true) { node in
+      defer { node.writeLog(node.timers.nextDeadline == nil ? "no timer" : "timer") }
+      try await node.sleep(for: .seconds(60))
+    } check: { logLines, _, step in
+      #expect(logLines == ["no timer", "ended"], step)
+    }
+  }
 }
