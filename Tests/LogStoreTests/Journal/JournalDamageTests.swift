@@ -221,6 +221,47 @@ import Testing
     }
   }
 
+  @Test(arguments: [[1], [2], [3], [1, 2], [1, 3], [2, 3]] as [[UInt64]])
+  func missingFilesDoNotChangeTheReportsOnTheOthers(missing: [UInt64]) throws {
+    var damaged = disk
+    for number in missing { damaged.cachedNames[files[Int(number) - 1].path] = nil }
+    let (inspection, _) = try inspect(damaged)
+    #expect(try inspection.files == inspect(disk).0.files.filter { !missing.contains($0.number) })
+    #expect(inspection.missingFileNumber == missing.first)
+    let refusal = try #require(inspection.refusal)
+    #expect(refusal == damaged.recover().error)
+  }
+
+  @Test func anInspectionFindsDamageAfterAMissingFirstFile() throws {
+    for position in disk.files[files[1].index].cached.indices {
+      var damaged = disk
+      damaged.cachedNames[files[0].path] = nil
+      damaged.files[files[1].index].cached[position] ^= 4
+      #expect(try inspect(damaged).0.files.map { $0.state == .whole } == [false, true])
+    }
+  }
+
+  /// The header of the lowest file is valid, but has another owner, file number or first frame at `position`.
+  @Test(arguments: [(2, 40), (2, 16), (1, 24)])
+  func anInspectionFindsThatTheLowestFileIsMisplaced(number: Int, position: Int) throws {
+    let (path, index) = files[number - 1]
+    var damaged = disk
+    for file in files[..<(number - 1)] { damaged.cachedNames[file.path] = nil }
+    let content = disk.files[index].cached
+    var header = try JournalFileHeader(content.span.bytes, of: path)
+    switch position {
+    case 16: header.fileNumber += 1
+    case 24: header.firstFrameNumber += 1
+    default: header.owner = [0x6D]
+    }
+    damaged.files[index].cached = header.bytes + content.dropFirst(header.byteCount)
+    let state = try #require(try inspect(damaged).0.files.first).state
+    guard case .refused(.damaged(path, position, _)) = state else {
+      Issue.record("\(state)")
+      return
+    }
+  }
+
   @Test func anInspectionRefusesAFileWithTheHighestNumber() throws {
     var damaged = disk
     damaged.cachedNames["data/n/" + JournalDirectory.fileName(.max)] = .file(files[0].index)

@@ -55,6 +55,34 @@ import Testing
       report.text.contains("damaged; a node will refuse to open it: \(file.path) is damaged at"))
   }
 
+  @Test func anIntactFileIsWholeIfTheFirstFileIsMissing() throws {
+    let directory = try TemporaryFolder()
+    var table = LogTable()
+    // Each batch starts a new file.
+    let journal = try Journal.open(
+      in: directory.path, owner: "n0", options: .init(fileByteCountMax: 50), replayingInto: &table)
+    let (key, payload) = (Array("k".utf8), Array("7".utf8))
+    for offset: Offset in [0, 1] {
+      var batch = JournalBatch()
+      batch.addRecord(payload.span.bytes, to: key.span.bytes, at: offset)
+      try journal.append(&batch)
+    }
+    try journal.close()
+    let first = directory.path + "/n0/0000000001.journal"
+    try FileManager.default.removeItem(atPath: first)
+
+    let inspection = try NodeProcess(["--inspect", directory.path])
+    #expect(
+      try inspection.readLines() == [
+        "\(directory.path)/n0: journal of n0",
+        "  file 1 is missing",
+        "  file                       bytes   frames   records   commits   others  state",
+        "  0000000002.journal           145        2         1         0        0  whole",
+        "  damaged; a node will refuse to open it: \(first) is damaged at byte 0: the file is missing",
+      ])
+    try inspection.expectExit(1)
+  }
+
   /// A frame must fit into a quarter of the memory.
   @Test func aFrameThatDoesNotFitIntoMemoryIsNotCalledDamage() throws {
     var table = LogTable()
