@@ -76,7 +76,7 @@ package enum Symptom: Sendable {
   case compareAndSet
   /// No read returned the value until the end of the run.
   case neverReturned
-  /// A final poll of the record's key failed.
+  /// A final poll of the record's key failed, or the last polls on its node did.
   case failedFinalPoll
 
   // What the messages of the services show; see `ServiceEvidence`.

@@ -85,6 +85,29 @@ struct KafkaCauseTests {
     ]
   }
 
+  /// The last two polls on n0 fail, which proves the cause unless a final poll of the key has succeeded on n0.
+  private var lastPollCases: [CauseCase] {
+    func failing(after log: Log) -> Judgement {
+      log.assign(1).poll(1, [], .info).assign(3).poll(3, [], .info).judge()
+    }
+    let answered = Log(sending: 2).assign(2).poll(2, "k", [(0, 1)])
+    let answeredEmpty = Log(sending: 1).assign(2).poll(2, [])
+    let unassigned = Log(sending: 1).assign(1).poll(1, []).assign(2, nil, .info)
+      .poll(3, [], .info).poll(4, [], .info)
+    let onOtherNode = Log(sending: 1).assign(101).poll(101, [])
+    let ofOtherKey = Log(sending: 1).assign(2, ["other"]).poll(2, [])
+    let inLoad = Log(sending: 1).assign(2).poll(2, "k", [(0, 1)]).send(0, "k", 2, at: 1)
+    let (stored, short) = ("not stored", "stop before the end")
+    return [
+      CauseCase("unseen", failing(after: answered), [], "final polls", stored, short),
+      CauseCase("unseen", failing(after: answeredEmpty), [], "final polls", stored, short),
+      CauseCase("unseen", unassigned.judge(), [], "final polls", stored, short),
+      CauseCase("unseen", failing(after: onOtherNode), [], "last polls"),
+      CauseCase("unseen", failing(after: ofOtherKey), [], "last polls"),
+      CauseCase("unseen", failing(after: inLoad), [], "last polls"),
+    ]
+  }
+
   private var clientCases: [CauseCase] {
     let remote = Log(sending: 1).send(100, "k", 2, at: 1).send(0, "k", 3, at: 2)
     let late = Log(sending: 1).send(0, "k", 3, at: 2).poll(1, "k", records([0, 2])).send(
@@ -149,7 +172,8 @@ struct KafkaCauseTests {
   }
 
   @Test func everyCauseIsPrintedOnlyWhereItFits() {
-    CauseCase.check(logCases + finalPollCases + clientCases + readCases, cover: KafkaAnomaly.self)
+    let cases = logCases + finalPollCases + lastPollCases + clientCases + readCases
+    CauseCase.check(cases, cover: KafkaAnomaly.self)
   }
 
   @Test func aValueAtTwoOffsetsAccountsForTheStepsAroundIt() {
