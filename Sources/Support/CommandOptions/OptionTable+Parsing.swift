@@ -54,7 +54,7 @@ extension OptionTable {
   }
 
   /// The word with ordinary dashes, if that makes it an option.
-  private func withPlainDashes(_ word: String) -> String {
+  package func withPlainDashes(_ word: String) -> String {
     let dashes = word.prefix { $0 == "-" || Self.longDashes.contains($0) }
     guard dashes.contains(where: Self.longDashes.contains) else { return word }
     let name = word.dropFirst(dashes.count)

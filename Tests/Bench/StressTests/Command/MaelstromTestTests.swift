@@ -32,6 +32,15 @@ import Testing
       try options("-w txn-list-append \(models)").transactions.models.strongest == .readAtomic)
   }
 
+  @Test(arguments: [
+    ("--nodes n1 --node-count 3", 3), ("--node-count=3 --nodes n1", 3),
+    ("-n a -n b --node-count 5", 5), ("--nodes n1 –-node-count 3", 3),
+    ("--nodes n1 -- --node-count 3", 1),
+  ])
+  func theNodeCountOverridesNodeNames(line: String, nodeCount: Int) throws {
+    #expect(try options("-w echo " + line).nodeCount == nodeCount)
+  }
+
   @Test func theLastValueWinsAndPositionalArgumentsGoToTheNode() throws {
     let options = try options("-w echo --rate 10 serve --rate 20 fast --topology line -- --rate 1")
     #expect(options.ratePerSecond == 20 && options.workload == .echo)
@@ -84,6 +93,13 @@ import Testing
     let challenge = try #require(GossipChallenge.named(name))
     let found = challenge.changedOptions(in: try test(challenge, line).options)
     #expect(found.joined(separator: " ") == changed)
+  }
+
+  @Test(.waiting, arguments: [("--nodes a,b", 2), ("--nodes a,b --node-count 1", 1)])
+  func nodeNamesOverrideOnlyTheCountOfTheChallenge(added: String, nodeCount: Int) throws {
+    let line = "1 \(added) --count 1 --quiet --json /dev/stdout"
+    let run = try StressProcess.run(line.split(separator: " ").map(String.init))
+    #expect(try (run.document()["nodes"] as? [Any])?.count == nodeCount, "\(run)")
   }
 
   @Test func onlyACompleteAndUnchangedChallengeIsPassed() throws {
