@@ -5,16 +5,23 @@ import MKNodeServices
 
 // Maelstrom accepts a run if each kind of operation succeeds once on any node, so it passes a cluster in which
 // a node or a handler does not work at all. The bench looks for types of request that never succeeded on some
-// node, and tells a broken handler from a correct one by how the requests failed:
+// node, and tells a broken handler from a correct one by how the requests failed. A certain bug is a remark,
+// and a doubtful one is a warning. The first of these rules that matches the node's failures applies:
 //
-// 1. Error 10, error 12 and a malformed reply are certain, because no fault makes a correct node send them.
-// 2. A refusal, such as a follower's error 11, shows that the handler exists. It counts only if every node
-//    refuses a type many times, and no other type is broken: without a write, every read gets error 20.
-//    On a register, errors 20 and 22 must be far more numerous, because most correct compare-and-sets get them.
-// 3. A timeout or another error does not count if a delay or a fault with an effect can explain it, or if it may
-//    be one of the occasional failures that the working handlers have too.
-// 4. The remaining failures are certain if there are several, and they are more than one stall, such as a slow
-//    start: either the node failed at once, or new requests still failed five seconds after the first.
+// 1. If one of them is a defect, the result is a remark. The defects are error 10, error 12 and a malformed
+//    reply, which no fault makes a correct node send.
+// 2. If one of them is a refusal, such as a follower's error 11, the handler exists, and the type does not count
+//    as unserved. The exception is a type that never succeeded on any node and failed at least 10 times on each.
+//    It continues with rule 3, but only if nothing else is unserved: without a write, every read gets error 20.
+// 3. If one of them is a refusal of `read` or `cas` in lin-kv, and all nodes together returned errors 20 and 22
+//    for that type 1 to 99 times, the result is a warning. Most correct compare-and-sets get these errors.
+// 4. If two of the requests began at least 5 s apart, the result is a remark.
+// 5. If at least two requests failed, and one of them within 100 ms, the result is a remark.
+// 6. Otherwise the result is a warning, because the failures may be one stall, such as a slow start.
+//
+// In rules 4 and 5, a failure does not count towards a remark if the run's `Disturbances` can explain it, or if it
+// may be one of the occasional failures that the working handlers have too. In a replay, the result is never a
+// remark.
 
 /// Types of request that never succeeded on the same nodes.
 struct UnservedRequests: Sendable {
