@@ -8,7 +8,7 @@
 //     listings     16 bytes a key  the committed offsets in the replies to the assigns
 //
 // The records of a poll are appended when its reply is read, which is before the operation completes
-// because a commit follows. The records of operations that then fail stay unused.
+// because a commit follows. The records of operations that then fail are used only in explanations.
 
 /// A key's index in `KafkaHistory.keyNames`.
 public typealias KeyNumber = UInt32
@@ -180,11 +180,11 @@ package struct KafkaHistory {
     runs[poll.polled.range].first { keyNames[Int($0.key)] == name }?.key
   }
 
-  /// The first poll, of one client or of any, that returned a value and failed with its commit.
-  package func uncommittedPoll(of value: ValueNumber, key: KeyNumber, by client: UInt32? = nil)
-    -> Int?
-  {
-    operations.firstIndex { poll in
+  /// The first poll in a range, of one client or of any, that returned a value and failed with its commit.
+  package func uncommittedPoll(
+    of value: ValueNumber, key: KeyNumber, in range: Range<Int>, by client: UInt32? = nil
+  ) -> Int? {
+    operations[range].firstIndex { poll in
       poll.isPollWithCommit && poll.outcome != .ok && (client == nil || poll.client == client)
         && records(of: key, in: poll).contains { $0.value == value }
     }
