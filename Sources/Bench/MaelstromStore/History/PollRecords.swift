@@ -4,7 +4,7 @@ import MKPlatform
 /// Recovers the records of kafka polls that a history lacks.
 ///
 /// In some published histories, the final polls complete with the value `[[:poll]]`. Their records are
-/// in `jepsen.log` and in the network journal.
+/// in `jepsen.log` and in the network journal. The records of a poll whose commit failed are only in the journal.
 package struct PollRecords {
   private static let valueWithoutRecords: [UInt8] = Array("[[:poll]]".utf8)
 
