@@ -8,8 +8,8 @@ struct Disturbances: Sendable {
   var isNetworkDisturbed: Bool = false
   /// Whether requests timed out while the machine could not keep up.
   var isMachineOverloaded: Bool = false
-  /// Whether the nodes themselves kept the processors busy, as they would on an idle machine too.
-  var haveNodesUsedMostProcessorTime: Bool = false
+  /// Whether the figures suggest that other programs caused that overload, and not the nodes themselves.
+  var mayIdleMachineHelp: Bool = true
   /// Whether replies arrived after their requests had timed out.
   var hasLateReplies: Bool = false
   /// Whether the outcomes of the requests omit the timeouts of killed and paused nodes.
@@ -29,7 +29,7 @@ struct Disturbances: Sendable {
     var changes: [String] = []
     if !faults.isEmpty { changes.append("without faults") }
     if isNetworkDisturbed { changes.append("without delayed or lost messages") }
-    if isMachineOverloaded, !haveNodesUsedMostProcessorTime { changes.append("on an idle machine") }
+    if isMachineOverloaded, mayIdleMachineHelp { changes.append("on an idle machine") }
     if !changes.isEmpty { return "The same run \(changes.joined(separator: " and "))" }
     // Late replies or the nodes' own load would excuse the failures of a longer run too.
     return affectWholeRun ? nil : "A longer run"

@@ -1,0 +1,73 @@
+import TestSupport
+import Testing
+
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKPlatform
+@testable import MKStress
+
+/// Runs in which the first kill keeps every node down until the load ends.
+@Suite struct TotalOutageTests {
+  private static let limit: UInt64 = 5_000_000_000
+
+  /// A run of two nodes with one operation, whose duration is far below the processor time of the restart.
+  private func run(_ change: (inout SampleRun) -> Void = { _ in }) -> RunJudgement {
+    var run = SampleRun()
+    (run.options.nodeCount, run.options.timeLimitSeconds, run.options.ratePerSecond) = (2, 5, 1000)
+    run.figures.record(0, outcome: .ok, nanoseconds: 100_000, at: 100_000)
+    run.figures.neverBegunCount = 4999
+    (run.figures.nodeProcessorSeconds, run.figures.runQueueSeconds) = (0.02, 0.01)
+    run.injectedFaults = [InjectedFault(.kill([0, 1]), start: 100_000, end: Self.limit)]
+    change(&run)
+    return run.judgement
+  }
+
+  @Test func everyReportNamesTheIntervalAndNotTheMachine() {
+    let judgement = run()
+    #expect(judgement.verdict == .valid && judgement.exitStatus == 0)
+    for text in [
+      judgement.problems(columnCount: nil).joined() + TerminalSummary(judgement: judgement).text,
+      JSONResult.text(of: judgement), HTMLReport(judgement: judgement).html,
+    ] {
+      #expect(text.contains("Every node was down") && text.contains("--nemesis-interval"))
+      #expect(!text.contains("keep up") && !text.contains("of a core"))
+    }
+  }
+
+  @Test func timeoutsOfTheFinalPhaseDoNotSuggestAnIdleMachine() {
+    let judgement = run { ($0.figures.timeoutCount, $0.figures.nodeProcessorSeconds) = (2, 0) }
+    #expect(judgement.result.disturbances.decidingRun == "The same run without faults")
+  }
+
+  @Test(arguments: [(999_999, false), (1_000_000, true)])
+  func aSignalEndsTheLoadAsTheTimeLimitDoes(restart: UInt64, isWarned: Bool) {
+    let judgement = run {
+      ($0.figures.interruptedAt, $0.injectedFaults[0].end) = (1_000_000, restart)
+    }
+    #expect(judgement.warnings.contains { $0.hasPrefix("Every node was down") } == isWarned)
+  }
+
+  @Test func otherRunsKeepTheirReports() {
+    let early = InjectedFault(.kill([0, 1]), start: 0, end: 1000)
+    for judgement in [
+      run { $0.injectedFaults[0].end = Self.limit - 1 },
+      run { $0.injectedFaults.insert(early, at: 0) },
+      run { $0.injectedFaults = [InjectedFault(.pause([0, 1]), start: 0, end: Self.limit)] },
+      run { $0.options.nodeCount = 3 },
+      run { $0.options.trial = TrialSettings() },
+      run { $0.options.replay = Replay() },
+    ] {
+      #expect(judgement.warnings.map { $0.prefix(29) } == ["The machine could not keep up"])
+      #expect(judgement.facts.contains { $0.text.contains("of a core") })
+    }
+  }
+
+  /// With `--count 1`, the load ends before the kill, and no interval would change that.
+  @Test(.waiting, arguments: [("--time-limit 0.2", true), ("--count 1", false)])
+  func aRealRunWarnsIfTheKillHasPreventedItsLoad(limit: String, isWarned: Bool) throws {
+    let line = "-w echo --nemesis kill --effective-partitions --nemesis-interval 1000 --seed 1 "
+    let run = try StressProcess.run((line + limit).split(separator: " ").map(String.init))
+    #expect(run.output.contains("1 kill"), "\(run)")
+    #expect(run.output.contains("warning: Every node was down") == isWarned, "\(run)")
+  }
+}
