@@ -153,6 +153,19 @@ struct TransactionCauseTests {
     #expect(lost.followOns == ["G2-item": "lost-update"])
   }
 
+  /// The reply that omits the write of value 7 may come after the read of that value.
+  @Test(arguments: [TransactionStyle.registers, .lists], [false, true])
+  func anInventedValueFollowsFromAnyAlteredTransaction(style: TransactionStyle, isAltered: Bool) {
+    var run = TransactionRun(style)
+    run.txn(0, [.write(2, 1)], time: 1...2)
+    run.txn(0, [style == .lists ? .readList(1, [7]) : .read(1, 7)], time: 4...5)
+    run.txn(2, [.write(2, 2)], time: 3...6, isAltered: isAltered)
+    let judgement = run.judge(.strictSerializable)
+    #expect(judgement.explained == [isAltered ? "altered-transaction" : "invented"])
+    #expect(judgement.followOns == (isAltered ? ["invented": "altered-transaction"] : [:]))
+    #expect(judgement.verdict == (style == .lists ? .unknown : .valid))
+  }
+
   @Test func nothingIsAttributedToAnAllowedAnomaly() {
     let judgement = run(
       .registers, .after, [.write(1, 1)], [.write(1, 2), .read(1, 1)], model: .readCommitted)
