@@ -41,6 +41,18 @@ import Testing
     #expect(try options("-w echo " + line).nodeCount == nodeCount)
   }
 
+  @Test(arguments: [
+    ("n0\nn1\n \n", 2), ("\t\r\nn0\r\n \u{A0}\r\nn1\r\n ", 2), ("n0\n\nn1", 2),
+    (" n0\nn1 \nnode 2\n", 3),
+  ])
+  func eachLineOfANodesFileIsANodeUnlessItIsBlank(text: String, nodeCount: Int) throws {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    let path = folder.path + "/nodes.txt"
+    try Data(text.utf8).write(to: URL(fileURLWithPath: path))
+    #expect(try MaelstromTest.parse(["--nodes-file", path])?.options.nodeCount == nodeCount)
+  }
+
   @Test func theLastValueWinsAndPositionalArgumentsGoToTheNode() throws {
     let options = try options("-w echo --rate 10 serve --rate 20 fast --topology line -- --rate 1")
     #expect(options.ratePerSecond == 20 && options.workload == .echo)
