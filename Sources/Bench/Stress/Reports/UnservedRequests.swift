@@ -15,13 +15,13 @@ import MKNodeServices
 //    It continues with rule 3, but only if nothing else is unserved: without a write, every read gets error 20.
 // 3. If one of them is a refusal of `read` or `cas` in lin-kv, and all nodes together returned errors 20 and 22
 //    for that type 1 to 99 times, the result is a warning. Most correct compare-and-sets get these errors.
-// 4. If two of the requests began at least 5 s apart, the result is a remark.
-// 5. If at least two requests failed, and one of them within 100 ms, the result is a remark.
+// 4. If two requests with unexplained failures began at least 5 s apart, the result is a remark.
+// 5. If at least two requests failed, with or without an explanation, and an unexplained failure took less than
+//    100 ms, the result is a remark.
 // 6. Otherwise the result is a warning, because the failures may be one stall, such as a slow start.
 //
-// In rules 4 and 5, a failure does not count towards a remark if the run's `Disturbances` can explain it, or if it
-// may be one of the occasional failures that the working handlers have too. In a replay, the result is never a
-// remark.
+// A failure is explained if the run's `Disturbances` may have caused it, or if it may be one of the occasional
+// failures that the working handlers have too. In a replay, the result is never a remark.
 
 /// Types of request that never succeeded on the same nodes.
 struct UnservedRequests: Sendable {
