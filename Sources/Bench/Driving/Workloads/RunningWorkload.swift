@@ -72,8 +72,9 @@ package protocol RunningWorkload: AnyObject {
   func importInvocation(_ operation: StoredOperation) throws
   /// Appends an operation of Maelstrom's history, and returns the violations in its result.
   ///
-  /// - Parameter value: the value of the completion as JSON; ignored unless the operation was ok.
-  /// - Throws: if no reply can have this value; the operation then stays open.
+  /// - Parameter value: the value of the completion as JSON. If the operation was not ok, it is the result that
+  ///   the client had before the failure, or empty.
+  /// - Throws: if the operation was ok and no reply can have this value; the operation then stays open.
   func importCompletion(_ operation: StoredOperation, _ ended: EndedOperation, value: RawSpan)
     throws -> [ProtocolViolationKind]
 }
