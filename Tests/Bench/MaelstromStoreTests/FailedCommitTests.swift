@@ -65,13 +65,27 @@ import Testing
     #expect(lines.contains { $0.text.contains(#""type":"commit_offsets""#) })
   }
 
-  @Test(arguments: 0...2)
-  func onlyACommitBetweenItsTwoPollsExplainsASkip(index: Int) throws {
-    var polls = [first, last, all]
-    polls.insert(refused([(1, 2)]), at: index)
-    let cause = try anomaly("poll-skip", in: polls).cause
-    #expect(cause.contains("refused a commit") == (index == 1))
-    #expect(cause.contains("starts above the requested offset") == (index != 1))
+  private func assign(_ key: String, by process: Int = 0) -> Operation {
+    let request: TestValue.Members = [("type", .string("list_committed_offsets"))]
+    let reply: TestValue.Members = [("type", .string("list_committed_offsets_ok"))]
+    return Operation(
+      process: process, name: "assign", value: "[\"\(key)\"]", exchanges: [(request, reply)])
+  }
+
+  @Test func aFailedCommitExplainsASkipOnlyIfItsPollHasMovedTheClient() throws {
+    let failed = refused([(1, 2)])
+    let cases: [(polls: [Operation], isExplained: Bool)] = [
+      ([first, failed, last], true),
+      ([failed, first, last], true),
+      ([first, failed, assign("9"), assign("8", by: 1), last], true),
+      ([failed, assign("8"), assign("9"), first, last], false),
+      ([first, last, failed], false),
+    ]
+    for (polls, isExplained) in cases {
+      let cause = try anomaly("poll-skip", in: polls + [all]).cause
+      #expect(cause.contains("refused a commit") == isExplained)
+      #expect(cause.contains("starts above the requested offset") != isExplained)
+    }
   }
 
   @Test func aSkipKeepsItsCauseIfTheFailedPollAlsoLacksTheRecord() throws {

@@ -190,6 +190,16 @@ package struct KafkaHistory {
     }
   }
 
+  /// The operations before a poll, back to the last assign with which its client dropped a key.
+  package func assignment(of key: KeyNumber, before poll: Int) -> Range<Int> {
+    let client: UInt32 = operations[poll].client
+    let drop: Int? = operations[..<poll].lastIndex {
+      $0.kind == .assign && $0.outcome == .ok && $0.client == client
+        && !keySets[$0.assigned.range].contains(key)
+    }
+    return (drop ?? 0)..<poll
+  }
+
   /// The last record that a poll lists for a key; `nil` if it lists none.
   func lastRecord(of key: KeyNumber, in poll: Int) -> RecordLocation? {
     records(of: key, in: operations[poll]).indices.last.map {
@@ -199,6 +209,6 @@ package struct KafkaHistory {
 
   /// Calls `body` with each key of an assign.
   package func forEachKey(of set: KeySet, _ body: (KeyNumber) -> Void) {
-    for index in Int(set.start)..<Int(set.start) + Int(set.count) { body(keySets[index]) }
+    for index in set.range { body(keySets[index]) }
   }
 }

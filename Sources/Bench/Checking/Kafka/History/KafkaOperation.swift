@@ -61,4 +61,6 @@ package struct KeyOffset: Hashable, Sendable {
 package struct KeySet: Equatable, Sendable {
   let start: UInt32
   let count: UInt32
+
+  var range: Range<Int> { Int(start)..<Int(start) + Int(count) }
 }
