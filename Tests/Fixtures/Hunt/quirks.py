@@ -14,6 +14,7 @@ Usage: quirks.py QUIRK
   one-record    kafka       refuses every send to a key but the first
   empty-list    kafka       lists keys without new records in the reply to a poll
   lower-commit  kafka       does the same, and lists committed offsets one too low
+  only-reads    txn-*       executes every step, but omits the writes and appends from its reply
 """
 
 import fcntl
@@ -126,10 +127,25 @@ class LowerCommit(EmptyList):
         return {"offsets": {key: offset - 1 for key, offset in offsets.items()}}
 
 
+class OnlyReads(Node):
+    def init(self, body):
+        super().init(body)
+        self.values = {}
+
+    def txn(self, body):
+        reads = []
+        for step, key, value in body["txn"]:
+            if step == "r":
+                reads.append([step, key, self.values.get(key)])
+            else:
+                self.values[key] = value if step == "w" else self.values.get(key, []) + [value]
+        return {"txn": reads}
+
+
 NODES = {
     "plain-echo": PlainEcho, "second-init": SecondInit, "refuses-echo": RefusesEcho,
     "exclusive": Exclusive, "dead-read": DeadRead, "lazy": LuckyLazy, "one-record": OneRecord,
-    "empty-list": EmptyList, "lower-commit": LowerCommit,
+    "empty-list": EmptyList, "lower-commit": LowerCommit, "only-reads": OnlyReads,
 }
 if len(sys.argv) != 2 or sys.argv[1] not in NODES:
     sys.exit(__doc__)

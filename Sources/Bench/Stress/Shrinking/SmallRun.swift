@@ -41,6 +41,14 @@ struct SmallRun {
   var anomaly: Anomaly? {
     guard var anomaly = trial.judgement.check.anomaly(explaining: violationName) else { return nil }
     anomaly.explanations = Array(anomaly.explanations.prefix(1))
+    // Maelstrom does not tolerate an anomaly if its checker fails at one that follows from it.
+    for followOn in trial.judgement.check.anomalies where anomaly.consequence == .tolerated {
+      if case .unknown(_, endsAnalysis: true) = followOn.consequence,
+        followOn.origins.contains(where: { $0.kind.rawValue == anomaly.kind.rawValue })
+      {
+        anomaly.consequence = followOn.consequence
+      }
+    }
     // A hunt may name the cause of Maelstrom's verdict, which Maelstrom does not check itself.
     if schedule != nil, trial.judgement.outcome.verdictOfMaelstrom == .invalid {
       anomaly.consequence = .invalid

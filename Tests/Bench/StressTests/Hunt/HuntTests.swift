@@ -72,6 +72,20 @@ import Testing
     #expect(twin.status == 0 && twin.output.contains("does not prove the node correct"), "\(twin)")
   }
 
+  /// Maelstrom's checker fails at an element of a list whose append is in no reply, but not at a register's value.
+  @Test(.needsPython) func omittedWritesAreCalledToleratedOnlyIfMaelstromPassesThem() throws {
+    let node = quirk("only-reads")
+    let lists = try hunt("-w txn-list-append --time-limit 600", node: node).run
+    #expect(lists.status == 1 && lists.output.contains("Found altered-transaction"), "\(lists)")
+    #expect(!lists.output.contains("Maelstrom tolerates this"), "\(lists)")
+
+    let line = "-w txn-rw-register --strict --count 10 --concurrency 1 --seed 1 --shrink"
+    let words = line.split(separator: " ").map(String.init)
+    let registers = try StressProcess.run(words + node, in: folder.path)
+    let smallest = registers.output.split(separator: "The smallest run").dropFirst().joined()
+    #expect(smallest.contains("Maelstrom tolerates this"), "\(registers)")
+  }
+
   @Test func aMissingValueIsReportedOnlyAfterTheFullRecoveryTime() throws {
     let (run, json) = try hunt(
       "-w broadcast --node-count 2 --time-limit 600", node: faultyNode("lose-value", "broadcast"))
