@@ -62,7 +62,7 @@ import Testing
     }
   }
 
-  /// With `--count 1`, the load ends before the kill, and no interval would change that.
+  /// With `--count 1`, every operation begins before the kill, so a shorter interval would not help.
   @Test(.waiting, arguments: [("--time-limit 0.2", true), ("--count 1", false)])
   func aRealRunWarnsIfTheKillHasPreventedItsLoad(limit: String, isWarned: Bool) throws {
     let line = "-w echo --nemesis kill --effective-partitions --nemesis-interval 1000 --seed 1 "
