@@ -96,6 +96,15 @@ import Testing
     #expect(!Self.isLeftToChoice(Array("[10e1,1.0e1,10.0e1,0.10e1,-0.0]".utf8)))
   }
 
+  @Test(arguments: ["", " ", "\t", "\n", "\r"])
+  func aTrailingCommaIsRejectedUnlikeInFoundation(space: String) {
+    for text in ["[1,\(space)]", #"{"a":1,\#(space)}"#].map({ Array($0.utf8) }) {
+      #expect(throws: DecodingError.self) { try FastJSONDecoder().decode(Tree.self, from: text) }
+      #expect(Self.isLeftToChoice(text))
+    }
+    #expect(!Self.isLeftToChoice(Array("[1,\(space)2\(space)]".utf8)))
+  }
+
   /// Whether a text may hold what the two read differently on purpose.
   ///
   /// That is half a surrogate pair, a number near zero, zero with an exponent, an integer beyond 2⁵³ with a
@@ -105,7 +114,7 @@ import Testing
   private static func isLeftToChoice(_ text: [UInt8]) -> Bool {
     if text.prefix(4).contains(0) { return true }
     let text = String(decoding: text, as: UTF8.self)
-    return text.contains(/\\u[dD]|[eE]-|\d{16}(\.|[eE])\d|"bool":null|,[}\]]/)
+    return text.contains(/\\u[dD]|[eE]-|\d{16}(\.|[eE])\d|"bool":null|,[ \t\n\r]*[}\]]/)
       || text.contains(/(^|[^\d.])0(\.0+)?[eE]\+?\d/)
       || text.matches(of: /\d+\.\d*[1-9]/).contains { match in
         Double(match.output).map { $0 == $0.rounded() } ?? false
