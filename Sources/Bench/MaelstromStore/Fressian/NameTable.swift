@@ -11,6 +11,7 @@ enum KnownName: String, CaseIterable {
   case inReplyTo = "in_reply_to"
   case error, `init`, topology
   case commitOffsets = "commit_offsets"
+  case initOK = "init_ok"
 
   var number: NameNumber { NameNumber(Self.allCases.firstIndex(of: self) ?? 0) }
 }

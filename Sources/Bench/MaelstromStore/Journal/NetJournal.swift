@@ -27,12 +27,21 @@ package final class NetJournal {
   /// A message between nodes, or between a node and a service.
   package struct Message {
     package let number: Int64
-    package let source: NameNumber
+    /// The sender; for a forwarded request, this is the node and not the client in its `src`.
+    package internal(set) var source: NameNumber
     package let destination: NameNumber
     package let line: Int64
     package let sentAt: Int64
     /// When it arrived; `nil` if it never did.
     package var receivedAt: Int64?
+
+    init(_ event: JournalEvent, at line: Int64) {
+      number = event.message
+      source = event.source
+      destination = event.destination
+      self.line = line
+      sentAt = event.time
+    }
   }
 
   /// A message from a node to a client that matches no request.
@@ -133,17 +142,22 @@ package final class NetJournal {
   private func read() {
     var replies: [UInt64: Reply] = [:]
     var receipts: [(number: Int64, time: Int64)] = []
+    // The receipts of messages with a client's `src`, which are needed only if a node has sent any of those.
+    var requestReceipts: [(number: Int64, time: Int64)] = []
+    var forwarded = ForwardedMessages()
     var clients: [UInt32?] = []
     var eventCount: Int64 = 0
     var lastEventID: Int64 = -1
     for (index, file) in files.enumerated() {
       var requests: [Call] = []
+      forwarded.beginFile(index)
       file.forEachEvent { event, offset in
         let line = Int64(index) << Self.offsetBitCount | Int64(offset)
         eventCount += 1
         lastEventID = max(lastEventID, event.id)
         if let client: UInt32 = client(event.destination, cache: &clients) {
-          if event.isSend { recordSend(event, line) }
+          forwarded.record(toClient: event)
+          if event.isSend { recordSend((event.time, line), by: event.source) }
           guard let request = event.inReplyTo else {
             if event.isSend {
               unmatchedReplies.append(
@@ -169,7 +183,9 @@ package final class NetJournal {
           }
           replies[key] = reply
         } else if let client: UInt32 = client(event.source, cache: &clients) {
-          guard event.isSend, let type = event.type else { return }
+          guard event.isSend else { return requestReceipts.append((event.message, event.time)) }
+          forwarded.record(fromClient: event, at: line)
+          guard let type = event.type else { return }
           let call = Call(
             client: client, node: event.destination, type: type, sentAt: event.time,
             request: line, number: event.number ?? 0)
@@ -179,11 +195,7 @@ package final class NetJournal {
             requests.append(call)
           }
         } else if event.isSend {
-          recordSend(event, line)
-          messages.append(
-            Message(
-              number: event.message, source: event.source, destination: event.destination,
-              line: line, sentAt: event.time))
+          add(Message(event, at: line))
         } else {
           receipts.append((event.message, event.time))
         }
@@ -197,11 +209,30 @@ package final class NetJournal {
       if !requests.isEmpty { calls.append(requests) }
     }
     if eventCount == 0 || lastEventID != eventCount - 1 || !problems.isEmpty { isComplete = false }
+    let forwardedMessages: [Message] = forwarded.messages
+    if !forwardedMessages.isEmpty {
+      moveFromCalls(forwardedMessages)
+      receipts += requestReceipts
+    }
     connect(&replies)
     connect(receipts)
     let nodes: [NameNumber] = Set(calls.lazy.joined().map(\.node)).sorted(on: \.self)
     let numbers: [UInt16] = Self.numbers(ofNodes: nodes.map { names.text(of: $0) })
     for (node, number) in zip(nodes, numbers) { nodeNumbers[node] = number }
+  }
+
+  private func add(_ message: Message) {
+    recordSend((message.sentAt, message.line), by: message.source)
+    messages.append(message)
+  }
+
+  /// Turns the calls that nodes have sent into messages of those nodes.
+  private func moveFromCalls(_ forwarded: [Message]) {
+    let lines: Set<Int64> = Set(forwarded.lazy.map(\.line))
+    setups.removeAll { lines.contains($0.request) }
+    for worker in calls.indices { calls[worker].removeAll { lines.contains($0.request) } }
+    calls.removeAll(where: \.isEmpty)
+    for message in forwarded { add(message) }
   }
 
   private func connect(_ replies: inout [UInt64: Reply]) {
@@ -241,10 +272,8 @@ package final class NetJournal {
     }
   }
 
-  private func recordSend(_ event: JournalEvent, _ line: Int64) {
-    if event.time > lastSent[event.source]?.time ?? .min {
-      lastSent[event.source] = (event.time, line)
-    }
+  private func recordSend(_ message: SentMessage, by sender: NameNumber) {
+    if message.time > lastSent[sender]?.time ?? .min { lastSent[sender] = message }
   }
 
   // MARK: Names

@@ -68,7 +68,8 @@ final class StoredRun {
       let counts: [(file: String, count: Int)] = [
         ("results.edn", files.verdict?.operationCount ?? 0),
         ("jepsen.log", log?.operationCount ?? 0),
-        ("net-journal", journal.operationCount),
+        // A node's messages can look like requests, so the journal never overrules Maelstrom's own count.
+        ("net-journal", files.verdict?.operationCount == nil ? journal.operationCount : 0),
       ]
       damage = HistoryDamage(index, path: history.path, otherCounts: counts)
     } else if files.historyError == nil, files.verdict != nil {
