@@ -47,6 +47,8 @@ struct SystemFiles: FileLayer {
   }
 
   func names(in directory: String) throws(FileFailure) -> [String] {
+    // If the directory took the number of a closed stream, another journal would consider that stream open.
+    StandardStreams.replaceClosedStreams()
     do {
       return try Paths.names(in: absolute(directory))
     } catch {
@@ -76,8 +78,8 @@ struct SystemFiles: FileLayer {
   private func open(
     _ path: String, flags: Int32, _ action: String
   ) throws(FileFailure) -> OpenFile {
-    let descriptor = retryingOnInterrupt {
-      Paths.openFile(absolute(path), flags | O_CLOEXEC, mode: 0o666)
+    let descriptor = StandardStreams.avoidingStandardDescriptors {
+      retryingOnInterrupt { Paths.openFile(absolute(path), flags | O_CLOEXEC, mode: 0o666) }
     }
     guard descriptor >= 0 else { throw FileFailure(action, path, code: errno) }
     return OpenFile(descriptor: descriptor, path: path)

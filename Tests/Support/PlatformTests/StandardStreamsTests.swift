@@ -1,19 +1,15 @@
 import Foundation
 import MKPlatform
+import TestSupport
 import Testing
 
 /// Each test is a process of its own, whose standard streams it may close.
 @Suite struct StandardStreamsTests {
-  /// A forked child has one thread, like a program that has just started.
-  ///
-  /// In the test's process, a thread of Dispatch could take a closed descriptor for its timer.
   @Test func closedStreamsKeepTheirNumbersAndCannotBeUsed() async {
     await #expect(processExitsWith: .success) {
       // This call does the lazy initialisation, whose locks the child must not need.
       StandardStreams.reserveStandardDescriptors()
-      typealias Fork = @convention(c) () -> pid_t
-      let child = unsafeBitCast(dlsym(dlopen(nil, RTLD_NOW), "fork"), to: Fork.self)()
-      if child == 0 {
+      runInForkedChild {
         close(0)
         close(1)
         close(2)
@@ -23,10 +19,22 @@ import Testing
         precondition(read(0, &byte, 1) == -1 && errno == EBADF)
         precondition(write(1, &byte, 1) == -1 && errno == EBADF)
         precondition(write(2, &byte, 1) == -1 && errno == EBADF)
-        _exit(EXIT_SUCCESS)
       }
-      var status: Int32 = -1
-      precondition(child > 0 && waitpid(child, &status, 0) == child && status == 0)
+    }
+  }
+
+  @Test(arguments: [0, 1, 2] as [Int32])
+  func aFileIsMovedIfAStreamIsClosedJustBeforeItOpens(stream: Int32) async {
+    await #expect(processExitsWith: .success) { [stream] in
+      StandardStreams.reserveStandardDescriptors()
+      runInForkedChild {
+        let file = StandardStreams.avoidingStandardDescriptors {
+          close(stream)
+          return open("/", O_RDONLY | O_CLOEXEC)
+        }
+        precondition(file > 2 && fcntl(file, F_GETFD) == FD_CLOEXEC)
+        precondition(fcntl(stream, F_GETFD) == -1)
+      }
     }
   }
 

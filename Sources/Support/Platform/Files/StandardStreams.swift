@@ -8,17 +8,41 @@ import MKLibc
 package enum StandardStreams {
   /// A descriptor of `/dev/null` for `endInput`, or -1 if it cannot be opened.
   private static let emptyInput = openNull(O_RDONLY | O_CLOEXEC)
+  /// Held while closed streams are replaced, so that one thread's replacement cannot take another stream's number.
+  private static let replacing = PlainMutex<Void>(())
 
-  /// Opens `/dev/null` for each standard stream that is closed; called first in each program.
-  ///
-  /// Each is opened in the opposite direction, so that reading and writing still fail with EBADF.
+  /// Replaces the closed streams and prepares `endInput`; called first in each program.
   package static func reserveStandardDescriptors() {
-    for descriptor in [STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO]
-    where fcntl(descriptor, F_GETFD) == -1 {
-      _ = openNull(descriptor == STDIN_FILENO ? O_WRONLY : O_RDONLY)
-    }
+    replaceClosedStreams()
     // Initialise this now, because lazy initialisation is not safe in a signal handler.
     _ = emptyInput
+  }
+
+  /// Opens `/dev/null` for each standard stream that is closed.
+  ///
+  /// Each is opened in the opposite direction, so that reading and writing still fail with EBADF.
+  package static func replaceClosedStreams() {
+    replacing.withLock { _ in
+      for stream in STDIN_FILENO...STDERR_FILENO where fcntl(stream, F_GETFD) == -1 {
+        let null: Int32 = openNull(stream == STDIN_FILENO ? O_WRONLY : O_RDONLY)
+        // Another thread may have taken the stream's number.
+        if null >= 0, null != stream { close(null) }
+      }
+    }
+  }
+
+  /// Calls `open`, which must set `O_CLOEXEC`, and keeps its file off the descriptors of the standard streams.
+  ///
+  /// The closed streams are replaced first, because another thread could write to the file before it is moved. The
+  /// move is needed only if `/dev/null` is missing, or if another thread has just closed one of these descriptors.
+  ///
+  /// - Returns: a descriptor above 2; or -1, and `errno` holds the reason.
+  package static func avoidingStandardDescriptors(_ open: () -> Int32) -> Int32 {
+    replaceClosedStreams()
+    let descriptor: Int32 = open()
+    guard (STDIN_FILENO...STDERR_FILENO).contains(descriptor) else { return descriptor }
+    defer { close(descriptor) }
+    return fcntl(descriptor, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
   }
 
   /// Redirects standard input to `/dev/null`, so that the next read reports the end of input.
