@@ -46,7 +46,7 @@ import Testing
     let run = try StoredRun(RunLocation(folder.standardized.path))
     let skip = try #require(VerdictComparison(run.judge(), run).anomalies.first)
     #expect(skip.kind.rawValue == "poll-skip" && skip.count == 5)
-    #expect(skip.cause.hasPrefix("The node refused a commit"))
+    #expect(skip.cause.hasPrefix("The node refused a commit") && !skip.cause.contains("deletes"))
     #expect(skip.explanations.allSatisfy { $0.lines.contains { $0.text.contains(#""code":22"#) } })
   }
 
@@ -60,6 +60,7 @@ import Testing
     }
     let missing = try anomaly(name, in: [first, failed] + (name == "unseen" ? [] : [last]))
     #expect(missing.cause.hasPrefix("A commit_offsets failed."))
+    #expect(missing.cause.hasSuffix("check that the node deletes no records."))
     let lines = try #require(missing.explanations.first).lines
     #expect(lines.contains { $0.text.contains("[[1,2],[2,3]]") })
     #expect(lines.contains { $0.text.contains(#""type":"commit_offsets""#) })

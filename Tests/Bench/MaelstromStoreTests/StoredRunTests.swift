@@ -40,6 +40,7 @@ import Testing
     if !hasJournal { writer.removeJournal() }
     let text = StoreExplanation(try writer.read(results: Self.invalid)).text(columnCount: nil)
     #expect(text.contains("cause  No commit_offsets succeeded.") == hasJournal, "\(text)")
+    #expect(text.contains("deletes no records") == hasJournal, "\(text)")
     #expect(text.contains("cause  Possibly the handler of poll fails") != hasJournal, "\(text)")
     #expect(text.contains("commit_offsets") && !text.contains("poll request"), "\(text)")
     guard hasJournal else { return }

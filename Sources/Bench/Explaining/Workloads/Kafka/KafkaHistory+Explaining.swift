@@ -61,7 +61,7 @@ extension KafkaBug {
     case .lateStarts:
       "Polls start one record after the requested offset. The record at that offset belongs in the "
         + "reply too."
-    case .failedCommits: "No commit_offsets succeeded. " + KafkaExplainer.failedCommitRule
+    case .failedCommits: "No commit_offsets succeeded. " + KafkaExplainer.failedCommitAdvice
     case .failedPollsOrCommits:
       "Possibly the handler of poll fails when it has records to return; or the handler of "
         + "commit_offsets fails. " + KafkaExplainer.failedCommitRule
