@@ -52,6 +52,7 @@ struct HTMLReport {
   private var tiles: String {
     let figures: LoadFigures = result.figures
     let latencies: [String] = figures.latencies.texts(at: [0.5, 0.99, 1])
+    let nodeTime: String = figures.nodeTimeText ?? "unknown"
     let tiles: [(name: String, value: String?)] = [
       ("operations per second", Quantity.grouped(Quantity.clamped(figures.rate))),
       ("median latency", latencies[0]),
@@ -59,7 +60,7 @@ struct HTMLReport {
       ("maximum latency", latencies[2]),
       ("availability", judgement.availabilityText),
       ("errors", Quantity.grouped(figures.errorCount)),
-      ("node CPU per operation", judgement.hasLoad ? figures.nodeTimeText ?? "unknown" : nil),
+      ("node CPU per operation", judgement.hasTimePerOperation ? nodeTime : nil),
       ("node peak memory", result.usage.peakMemoryByteCount.map(Quantity.size) ?? "unknown"),
     ]
     let cells: [String] = tiles.compactMap { name, value in

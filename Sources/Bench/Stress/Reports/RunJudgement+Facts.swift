@@ -21,6 +21,9 @@ extension RunJudgement {
   /// Whether the load had any operations; otherwise the summary and the page give no figure per operation.
   var hasLoad: Bool { result.figures.operationCount > 0 }
 
+  /// Whether the nodes' processor time per operation is meaningful; after a total outage, it is that of the restart.
+  var hasTimePerOperation: Bool { hasLoad && !result.isTotalOutage }
+
   /// The share of the operations that succeeded; `nil` if there were none.
   var availabilityText: String? {
     hasLoad ? Quantity.share(result.figures.availability) : nil
@@ -71,7 +74,7 @@ extension RunJudgement {
       result.figures.nodeTimeText.map { "\($0) per operation" } ?? "unknown time per operation"
     return "\(Quantity.fixed(result.usage.userSeconds, digits: 2)) s user and "
       + "\(Quantity.fixed(result.usage.systemSeconds, digits: 2)) s system, "
-      + (hasLoad ? "\(time), " : "") + (memory ?? "memory unknown")
+      + (hasTimePerOperation ? "\(time), " : "") + (memory ?? "memory unknown")
   }
 
   private var usagePerNode: String? {
@@ -114,7 +117,7 @@ extension RunJudgement {
   }
 
   private var checked: String {
-    "\(Quantity.grouped(operationCount)) operations in "
+    "\(Quantity.counted(operationCount, "operation")) in "
       + "\(Quantity.fixed(analysisSeconds, digits: 2)) s; end to end, "
       + "\(Quantity.grouped(Quantity.clamped(checkedRate))) per second"
   }

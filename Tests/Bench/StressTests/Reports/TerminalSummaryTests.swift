@@ -105,6 +105,13 @@ import Testing
     #expect(JSONResult.text(of: run.judgement).contains(#""messages_per_operation":"#))
   }
 
+  @Test(arguments: [(0, "0 operations"), (1, "1 operation"), (2_000, "2,000 operations")])
+  func oneCheckedOperationIsSingular(count: Int, text: String) {
+    var run = SampleRun()
+    run.operationCount = count
+    #expect(run.judgement.facts.contains { $0.label == "checked" && $0.text.hasPrefix(text + " ") })
+  }
+
   @Test func factsVerdictAndReasonsAreShown() throws {
     var run = try SampleRun.failed()
     run.options.ratePerSecond = 500

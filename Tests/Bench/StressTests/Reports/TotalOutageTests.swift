@@ -34,6 +34,16 @@ import Testing
     }
   }
 
+  @Test(arguments: [true, false]) func anOutageHasNoTimePerOperation(isOutage: Bool) {
+    let judgement = run { if !isOutage { $0.injectedFaults = [] } }
+    let summary = TerminalSummary(judgement: judgement, columnCount: 200).text
+    let page = HTMLReport(judgement: judgement).html
+    #expect(summary.contains("µs per operation") != isOutage)
+    #expect(page.contains("µs per operation") != isOutage)
+    #expect(page.contains("node CPU per operation") != isOutage)
+    #expect(JSONResult.text(of: judgement).contains(#/"node_busy_share": *[1-9]/#))
+  }
+
   @Test func timeoutsOfTheFinalPhaseDoNotSuggestAnIdleMachine() {
     let judgement = run { ($0.figures.timeoutCount, $0.figures.nodeProcessorSeconds) = (2, 0) }
     #expect(judgement.result.disturbances.decidingRun == "The same run without faults")
