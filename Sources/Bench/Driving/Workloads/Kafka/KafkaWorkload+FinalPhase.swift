@@ -14,6 +14,9 @@ import MKChecking
 //    least two. One complete read decides which values are unseen.
 // 4. Maelstrom's clients pause between polls. Here they pause only after an empty poll.
 // 5. The last client to finish lists the committed offsets, so that every run checks them.
+// 6. After an indefinite failure of a poll or its commit, the new client reads the current group again, so that
+//    one failure does not leave values unseen. Maelstrom's new client has no keys, so Maelstrom can report
+//    `unseen` for a node that is valid here.
 
 /// A client's progress in the final phase.
 struct FinalReading {
