@@ -67,16 +67,15 @@ import Testing
   @Test func aProgramWithOpenStreamsKeepsNoExtraDescriptor() async {
     await #expect(processExitsWith: .success) {
       let folder = try TemporaryFolder()
-      // A simulated disk does the lazy initialisation, and cannot leave a descriptor open.
-      try Journal.open(SimulatedFiles()).append(Self.entries)
-      func descriptors() -> [Int32] { (0..<256).filter { fcntl($0, F_GETFD) != -1 } }
-      runInForkedChild {
-        let before = descriptors()
-        let journal = try Self.open(in: folder.path)
-        for entry in Self.entries { try journal.append([entry]) }
-        try journal.close()
-        precondition(descriptors() == before)
+      // Only devices such as /dev/null are listed, because Dispatch may open other descriptors at any time.
+      func devices() -> [Int32] {
+        var status = stat()
+        return (0..<256).filter { fstat($0, &status) == 0 && status.st_mode & S_IFMT == S_IFCHR }
       }
+      let before = devices()
+      let journal = try Self.open(in: folder.path)
+      for entry in Self.entries { try journal.append([entry]) }
+      withExtendedLifetime((folder, journal)) { precondition(devices() == before) }
     }
   }
 }
