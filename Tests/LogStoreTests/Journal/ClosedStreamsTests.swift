@@ -64,6 +64,23 @@ import Testing
     }
   }
 
+  @Test(arguments: subsets, [false, true])
+  func aChildInheritsAClosedStreamOnlyIfItIsRedirected(streams: [Int32], isRedirected: Bool) async {
+    await #expect(processExitsWith: .success) { [streams, isRedirected] in
+      try Self.run(closing: streams) { path, streams in
+        let saved = dup(STDERR_FILENO)
+        for stream in streams { close(stream) }
+        let journal = try Self.open(in: path)
+        for stream in streams where isRedirected { dup2(saved, stream) }
+        for entry in Self.entries { try journal.append([entry]) }
+        for stream in STDIN_FILENO...STDERR_FILENO {
+          precondition(isInheritedByChild(stream) == (isRedirected || !streams.contains(stream)))
+        }
+        try journal.close()
+      }
+    }
+  }
+
   @Test func aProgramWithOpenStreamsKeepsNoExtraDescriptor() async {
     await #expect(processExitsWith: .success) {
       let folder = try TemporaryFolder()

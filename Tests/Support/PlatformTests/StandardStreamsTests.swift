@@ -38,6 +38,47 @@ import Testing
     }
   }
 
+  @Test(arguments: [0, 1, 2] as [Int32]) func aChildInheritsAReservedStream(stream: Int32) async {
+    await #expect(processExitsWith: .success) { [stream] in
+      StandardStreams.reserveStandardDescriptors()
+      precondition(isInheritedByChild(stream))
+      runInForkedChild {
+        close(stream)
+        StandardStreams.reserveStandardDescriptors()
+        // A journal makes this call.
+        StandardStreams.replaceClosedStreams()
+        precondition(isInheritedByChild(stream))
+      }
+    }
+  }
+
+  /// If there were a lock, the second thread would hold it during most of the forks.
+  @Test func withOpenStreamsAForkedChildFindsNoLockHeld() async {
+    await #expect(processExitsWith: .success) {
+      await withCheckedContinuation { hasStarted in
+        Thread.detachNewThread {
+          StandardStreams.replaceClosedStreams()
+          hasStarted.resume()
+          while true { StandardStreams.replaceClosedStreams() }
+        }
+      }
+      for _ in 0..<100 {
+        runInForkedChild {
+          Self.abort(afterSeconds: 60)
+          StandardStreams.replaceClosedStreams()
+        }
+      }
+    }
+  }
+
+  /// Ends a child that hangs; it has inherited the signal mask of a thread of Dispatch, which blocks SIGALRM.
+  private static func abort(afterSeconds seconds: UInt32) {
+    var none = sigset_t()
+    sigemptyset(&none)
+    sigprocmask(SIG_SETMASK, &none, nil)
+    alarm(seconds)
+  }
+
   @Test func endedInputKeepsItsNumber() async {
     await #expect(processExitsWith: .success) {
       var ends: [Int32] = [-1, -1]
