@@ -238,6 +238,29 @@ import Testing
     }
   }
 
+  /// Returns whether a JSON value is accepted as a reply's `msg_id`, and as a message's `id`.
+  private func accepts(messageNumber value: String) -> [Bool] {
+    let reply = body(#"{"type":"send_ok","in_reply_to":1,"offset":1,"msg_id": \#(value) }"#)
+    let message = read(#"{"id": \#(value) ,"src":"n0","dest":"c1","body":{}}"#)
+    return [reply.defect == nil && reply.hasForm(of: .sendOK), message.defect == nil]
+  }
+
+  @Test(arguments: ["", "-"]) func aMessageNumberIsAnIntegerOfUpToAThousandDigits(sign: String) {
+    let edges = ["0", "\(Int64.max)", "\(Int64.min.magnitude)", "\(UInt64.max)", "\(UInt128.max)"]
+    for digits in edges + [String(repeating: "9", count: 1_000)] {
+      #expect(accepts(messageNumber: sign + digits) == [true, true])
+    }
+    #expect(accepts(messageNumber: sign + String(repeating: "9", count: 1_001)) == [false, false])
+  }
+
+  @Test(arguments: [
+    "1.0", "-1.5", "1e3", "1E+30", "18446744073709551615.0", "18446744073709551615e0", #""1""#,
+    #""""#, "null", "true", "[1]", "{}", "-", "+1", "01",
+  ])
+  func noOtherValueIsAMessageNumber(value: String) {
+    #expect(accepts(messageNumber: value) == [false, false])
+  }
+
   @Test func numbersMayHaveAThousandDigits() {
     for padding in [
       "", "x", String(repeating: "x", count: 500), String(repeating: "x", count: 940),
