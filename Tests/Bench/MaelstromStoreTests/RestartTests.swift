@@ -11,10 +11,13 @@ import Testing
   private struct Run {
     var writer: StoreWriter
     private var log =
-      LogText.head() + Self.launch + LogText.info("jepsen.core: Relative time begins")
+      LogText.head() + Self.launch() + LogText.info("jepsen.core: Relative time begins")
     private var process = 0
-    private static let launch = LogText.info("maelstrom.process: launching ./node []")
-      .replacing("test runner", with: "node n0")
+
+    private static func launch(second: Int = 10) -> String {
+      LogText.info("maelstrom.process: launching ./node []", second: second)
+        .replacing("test runner", with: "node n0")
+    }
 
     init() throws {
       writer = try StoreWriter()
@@ -33,21 +36,28 @@ import Testing
 
     mutating func kill() { writer.nemesis("kill", #"{"n0" :killed}"#) }
 
-    mutating func start() {
-      let client = "c\(1_000 + writer.history.count)"
-      log += Self.launch
-      writer.nemesis("start", #"{"n0" :started}"#) { writer in
-        writer.appendUnansweredInit(to: "n0", from: client)
+    /// Returns the number of the client that has sent `init`.
+    ///
+    /// If `init` times out, the nemesis crashes, and the history does not name the node.
+    @discardableResult mutating func start(second: Int = 10, answersInit: Bool = true) -> Int {
+      let client = 1_000 + writer.history.count
+      log += Self.launch(second: second)
+      writer.nemesis("start", answersInit ? #"{"n0" :started}"# : ":all") { writer in
+        writer.appendUnansweredInit(to: "n0", from: "c\(client)")
+        guard answersInit else { return }
         writer.appendMessage(
-          [("type", .string("init_ok")), ("in_reply_to", .integer(1))], to: client)
+          [("type", .string("init_ok")), ("in_reply_to", .integer(1))], to: "c\(client)")
       }
       writer.wait(seconds: 1)
+      return client
     }
 
-    mutating func reject(replyTo client: Int, number: Int) {
+    mutating func reject(
+      _ type: String = "echo_ok", replyTo client: Int, number: Int, second: Int = 11
+    ) {
       let reply =
-        #":src "n0", :dest "c\#(client)", :body {:type "echo_ok", :in_reply_to \#(number)}"#
-      log += LogText.rejection(LogText.invalid("dest", reply))
+        #":src "n0", :dest "c\#(client)", :body {:type "\#(type)", :in_reply_to \#(number)}"#
+      log += LogText.rejection(LogText.invalid("dest", reply), second: second)
     }
 
     func diagnostics() throws -> [Anomaly] { try writer.read(log: log).diagnostics }
@@ -99,6 +109,37 @@ import Testing
     }
     run.echo(1)
     #expect(try run.diagnostics().map { $0.cause.contains(Self.advice) } == [isAnswered])
+  }
+
+  /// Neither the earlier faults nor a later restart are among the causes.
+  @Test(arguments: [true, false], [true, false])
+  func aSingleInitOKAfterItsTimeoutIsLate(hasJournal: Bool, restartsAgain: Bool) throws {
+    var run = try Run()
+    run.echo(1)
+    run.writer.nemesis("pause", #"{"n0" :paused}"#)
+    run.kill()
+    run.reject("init_ok", replyTo: run.start(second: 30, answersInit: false), number: 1, second: 41)
+    if restartsAgain {
+      run.kill()
+      run.start(second: 50)
+    }
+    if !hasJournal { run.writer.removeJournal() }
+    let cause =
+      hasJournal
+      ? "The reply came later than 10 s after its request."
+      : "The reply came after its client had timed out, or the request was answered twice."
+    #expect(try run.diagnostics().map(\.cause) == [cause])
+  }
+
+  @Test(arguments: [(true, 31), (false, 31), (false, 39), (true, 41)])
+  func aSecondInitOKAfterARestartIsNamed(hasJournal: Bool, second: Int) throws {
+    var run = try Run()
+    run.echo(1)
+    run.kill()
+    run.reject("init_ok", replyTo: run.start(second: 30), number: 1, second: second)
+    if !hasJournal { run.writer.removeJournal() }
+    let silence = try #require(try run.diagnostics().first)
+    #expect(silence.explanations[0].summary.contains("answered init twice"))
   }
 
   @Test(arguments: [true, false]) func timeoutsAfterARestartAreReported(hasJournal: Bool) throws {

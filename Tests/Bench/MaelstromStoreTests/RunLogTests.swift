@@ -117,6 +117,18 @@ import Testing
     #expect(run.diagnostics.map(\.cause) == ["The reply came later than 10 s after its request."])
   }
 
+  /// Without the option, the history shows the workload.
+  @Test(arguments: [" :workload :lin-kv", ""])
+  func aLateReplyInLinKVHasThatWorkloadsTimeout(option: String) throws {
+    let writer = try StoreWriter(
+      .init(
+        name: "cas", value: "[0 [1 2]]", type: "info", error: ":net-timeout",
+        exchanges: [([("type", .string("cas"))], nil)]))
+    let log = LogText.head(option) + LogText.rejection(Self.reply(to: "c1", "cas_ok", 1))
+    let causes = try writer.read(log: log).diagnostics.map(\.cause)
+    #expect(causes == ["The reply came later than 1 s after its request."])
+  }
+
   /// Clients and nodes leave the network at the end, while messages to them are still being sent.
   @Test(
     arguments: ["c1", "n1"],

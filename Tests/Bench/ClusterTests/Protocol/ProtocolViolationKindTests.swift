@@ -18,4 +18,10 @@ import Testing
     #expect(copy != .notJSON && ProtocolViolationKind.notJSON != .blankLine)
     #expect(Set([copy, .notJSON, .notJSON]).count == 2)
   }
+
+  /// The text is the same for all workloads, but their timeouts differ.
+  @Test func silenceNamesNoParticularTimeout() {
+    let text = ProtocolViolationKind.silent.verdictOfMaelstrom
+    #expect(text.contains("times out") && text.allSatisfy { !$0.isNumber })
+  }
 }

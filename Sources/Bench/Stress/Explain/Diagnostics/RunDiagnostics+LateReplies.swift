@@ -2,7 +2,8 @@ import MKCluster
 import MKMaelstromStore
 
 // A correct handler can reply late because of a fault. A request waits in the pipe of a paused node, and Maelstrom
-// holds some of the requests to a killed node until its restart.
+// holds some of the requests to a killed node until its restart. Neither delays `init`, which goes to a new
+// process before the next fault can begin.
 
 extension RunDiagnostics {
   static let adviceOnOldRequests: String =
@@ -22,7 +23,7 @@ extension RunDiagnostics {
 
   /// Returns the kill that has made a rejected line late, or may have if the journal does not show its request.
   func kill(delaying line: RejectedLine, _ diagnosis: RejectedLine.Diagnosis) -> Downtime? {
-    guard let kill: Downtime = kill(before: line) else { return nil }
+    guard !line.answersInit, let kill: Downtime = kill(before: line) else { return nil }
     let isCause: Bool =
       diagnosis.lateCall.map { isOldRequest($0, after: kill) } ?? diagnosis.mayBeLate
     return isCause ? kill : nil
@@ -30,6 +31,7 @@ extension RunDiagnostics {
 
   /// Returns the cause of a rejected line, with the kill or pause that can have made it late.
   func cause(of line: RejectedLine, _ diagnosis: RejectedLine.Diagnosis) -> String {
+    guard !line.answersInit else { return diagnosis.cause }
     let pause: String = pauseRemark(
       on: diagnosis, of: journal.names.text(of: number(of: line.node)))
     guard kill(delaying: line, diagnosis) != nil else { return diagnosis.cause + pause }

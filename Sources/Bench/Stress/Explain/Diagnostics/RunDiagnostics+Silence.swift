@@ -110,7 +110,7 @@ extension RunDiagnostics {
     var cause: String = causeOfStall
     var lateCall: Call?
     if let log, let line: RejectedLine = silence.rejectedLine {
-      let diagnosis: RejectedLine.Diagnosis = line.diagnosis(log, journal)
+      let diagnosis: RejectedLine.Diagnosis = line.diagnosis(log, journal, workload)
       sentences.append(diagnosis.text)
       if let kill: Downtime = kill(delaying: line, diagnosis) { sentences.append("\(kill.text).") }
       lateCall = diagnosis.lateCall
