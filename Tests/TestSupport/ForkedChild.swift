@@ -12,3 +12,12 @@ public func runInForkedChild(_ body: () throws -> Void) {
   var status: Int32 = -1
   precondition(child > 0 && waitpid(child, &status, 0) == child && status == 0)
 }
+
+/// Ends the calling child if it hangs; it has inherited the signal mask of a thread of Dispatch, which blocks SIGALRM.
+public func abortForkedChild(afterSeconds seconds: UInt32) {
+  var none = sigset_t()
+  sigemptyset(&none)
+  sigprocmask(SIG_SETMASK, &none, nil)
+  signal(SIGALRM, SIG_DFL)
+  alarm(seconds)
+}

@@ -64,19 +64,11 @@ import Testing
       }
       for _ in 0..<100 {
         runInForkedChild {
-          Self.abort(afterSeconds: 60)
+          abortForkedChild(afterSeconds: 60)
           StandardStreams.replaceClosedStreams()
         }
       }
     }
-  }
-
-  /// Ends a child that hangs; it has inherited the signal mask of a thread of Dispatch, which blocks SIGALRM.
-  private static func abort(afterSeconds seconds: UInt32) {
-    var none = sigset_t()
-    sigemptyset(&none)
-    sigprocmask(SIG_SETMASK, &none, nil)
-    alarm(seconds)
   }
 
   @Test func endedInputKeepsItsNumber() async {
