@@ -197,4 +197,27 @@ import Testing
       silence.explanations[0].lines.map(\.note)
         == ["the last message of n0"] + earlier + ["not answered in time"])
   }
+
+  /// Maelstrom reuses its threads, so the journal can have a restarted node's output in an earlier file.
+  @Test(arguments: [1, 2, 3], [1, 1_000_000] as [Int64])
+  func aWriteAfterARestartIsNotAnOlderOne(file: Int, id: Int64) throws {
+    var writer = try StoreWriter(concurrency: 3)
+    func write(_ value: Int64, id: Int64, file: Int) {
+      let body: TestValue.Members = [
+        ("type", .string("write")), ("key", .string("9")), ("value", .list([.integer(value)])),
+        ("msg_id", .integer(id)),
+      ]
+      writer.appendMessage(body, to: "lin-kv", file: file)
+    }
+    writer.append(.send("9", 1, at: 0))
+    write(1, id: 5, file: 2)
+    writer.nemesis("kill", #"{"n0" :killed}"#)
+    writer.nemesis("start", #"{"n0" :started}"#)
+    write(2, id: id, file: file)
+    writer.append(.send("9", 2, at: 0))
+    writer.append(.poll("9", [(0, 2)]))
+    let cause = try #require(StoreExplanation(writer.read()).anomalies.first).cause
+    #expect(cause.hasPrefix("Possibly a node was killed and restarted"))
+    #expect(cause.contains("computed from an old copy") && !cause.contains("older write"))
+  }
 }

@@ -23,7 +23,7 @@ package struct DeliveryLog: Sendable {
   package struct Entry: Equatable, Sendable {
     package let sentAt: Instant
     package let endedAt: Instant
-    /// The tag that was passed to `send`.
+    /// The tag that was passed to `send`; the tags of one sender increase in the order of its output.
     package let tag: UInt64
     /// The sender's number times the number of endpoints, plus the receiver's number.
     package let link: UInt32

@@ -21,7 +21,7 @@ extension MessageExplainer {
     if hasDrops { conditions.circumstances.insert(.droppedMessages) }
     if hasServiceWrites { conditions.circumstances.insert(.services) }
     if isSilent { conditions.circumstances.insert(.silence) }
-    for fault in faults {
+    for fault in faults where !fault.event.isWithoutEffect {
       if case .kill = fault.event { conditions.circumstances.insert(.restarts) }
       switch fault.event {
       case .kill(let nodes), .pause(let nodes):

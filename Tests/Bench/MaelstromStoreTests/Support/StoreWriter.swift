@@ -103,9 +103,9 @@ struct StoreWriter {
     message(concurrency, "n0", receiver, [("type", .string("gossip"))], arrives: false)
   }
 
-  /// Appends a message from n0.
-  mutating func appendMessage(_ body: TestValue.Members, to receiver: String) {
-    message(concurrency, "n0", receiver, body, receiver: 0)
+  /// Appends a message from n0, by default to the nodes' journal file.
+  mutating func appendMessage(_ body: TestValue.Members, to receiver: String, file: Int? = nil) {
+    message(file ?? concurrency, "n0", receiver, body, receiver: 0)
   }
 
   private mutating func line(

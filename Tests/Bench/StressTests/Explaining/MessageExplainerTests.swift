@@ -8,15 +8,6 @@ import Testing
 @testable import MKExplaining
 @testable import MKStress
 
-/// Recorded lines, whose positions are their indices.
-private struct StoredLines: RecordedLines {
-  var lines: [String] = []
-
-  func line(at position: Int64) -> [UInt8]? {
-    lines.indices.contains(Int(position)) ? Array(lines[Int(position)].utf8) : nil
-  }
-}
-
 /// A value is sent to n0 at 1 ms, and n2 answers at 9 ms as if there were none.
 @Suite struct MessageExplainerTests {
   private typealias Message = (

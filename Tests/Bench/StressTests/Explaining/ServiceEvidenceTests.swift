@@ -116,6 +116,15 @@ import Testing
     #expect(run.output.contains(note) && run.page.contains(note))
   }
 
+  @Test func aTotalThatARestartHasResetIsNoLateWrite() throws {
+    var requests = Self.adds("delta", to: [0, 0, 0, 0])
+    requests.insert(contentsOf: [#"{"begin":"kill","of":["n0"]}"#, #"{"end":"kill"}"#], at: 3)
+    let run = try MistakenRun(
+      "CopiedCounter", "--recovery 0", replay: [#"{"options":["-w","g-counter"]}"#] + requests)
+    let cause = try cause(of: "wrong-final-read", in: run)
+    #expect(cause.contains("killed and restarted") && !cause.contains("older write"), "\(cause)")
+  }
+
   @Test(arguments: [
     ("OffByOne", "--seq-kv fresh", false), ("ReplicaCounter", "--concurrency 1", true),
   ])

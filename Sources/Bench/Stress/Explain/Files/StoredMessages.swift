@@ -1,4 +1,5 @@
 import FastJSON
+import MKChecking
 import MKCluster
 import MKMaelstromStore
 import MKNodeServices
@@ -10,7 +11,12 @@ struct StoredMessages {
   /// How long a partition may still drop messages after the line that stops it.
   private static let healingNanoseconds: UInt64 = 1_000_000_000
 
+  private let journal: NetJournal
   let endpoints: EndpointNumbers
+  /// The messages, each tagged with its index in `journal.messages`.
+  ///
+  /// Positions in the files would not give the order of a node's output, because a restarted node can continue in an
+  /// earlier file.
   private(set) var log: DeliveryLog = DeliveryLog()
   private var partitions: [InjectedFault] = []
   /// The kills and pauses, one for each affected node.
@@ -43,6 +49,7 @@ struct StoredMessages {
 
   init(_ run: StoredRun) {
     let journal: NetJournal = run.journal
+    self.journal = journal
     areNone = journal.isComplete && journal.messages.isEmpty
     haveAllArrived = journal.isComplete
     let parties: [(name: NameNumber, endpoint: Endpoint)] = journal.peerNames.compactMap { name in
@@ -65,7 +72,7 @@ struct StoredMessages {
     func instant(_ time: Int64) -> Instant {
       Instant(nanoseconds: time > journal.clock ? UInt64(time - journal.clock) : 0)
     }
-    for message in journal.messages {
+    for (index, message) in journal.messages.enumerated() {
       if message.receivedAt == nil {
         haveAllArrived = false
         // In an incomplete journal, a message without a receipt may have arrived.
@@ -79,7 +86,7 @@ struct StoredMessages {
         message.receivedAt.map { (.arrived, instant($0)) }
         ?? loss(from: source, to: destination, sentAt: sentAt, kills: kills[destination])
       log.append(
-        fate, link: source * endpoints.count + destination, tag: UInt64(message.line),
+        fate, link: source * endpoints.count + destination, tag: UInt64(index),
         sentAt: sentAt, endedAt: endedAt)
     }
   }
@@ -178,4 +185,9 @@ struct StoredMessages {
     }
     return Services.Name(rawValue: name).map { .service($0) }
   }
+}
+
+extension StoredMessages: RecordedLines {
+  /// Returns the line of the message that has this tag in `log`.
+  func line(at tag: Int64) -> [UInt8]? { journal.line(at: journal.messages[Int(tag)].line) }
 }
