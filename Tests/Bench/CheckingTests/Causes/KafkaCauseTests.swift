@@ -150,7 +150,8 @@ struct KafkaCauseTests {
     let earlier = Log().send(0, "k", 1, at: 2).poll(1, "k", [(0, 1), (1, 2), (2, 1)]).judge()
     return [
       CauseCase(
-        "G1a", Log().send(0, "k", 1, .fail).poll(1, "k", [(0, 1)]).judge(), [], "also refuses"),
+        "G1a", Log().send(0, "k", 1, .fail).poll(1, "k", [(0, 1)]).judge(), [],
+        "also refuses it: if the outcome is uncertain, reply with an indeterminate error"),
       CauseCase(
         "G1c-realtime", Log().poll(1, "k", [(0, 1)]).send(0, "k", 1).judge(), [], "earlier run"),
       CauseCase("no-writer-of", stray("null"), [], "default value"),

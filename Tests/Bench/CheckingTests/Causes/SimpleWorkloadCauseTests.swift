@@ -20,7 +20,7 @@ struct SimpleWorkloadCauseTests {
         CauseCase("wrong-echo", constant.echo(6).judge(), [], "another request"),
         CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [], "ends without a reply"),
         CauseCase("no-echo", EchoRun().echo(4, .fail).judge(), [], "refuses"),
-        CauseCase("no-echo", EchoRun().echo(4, .info, other: "1").judge(), [], "indefinite"),
+        CauseCase("no-echo", EchoRun().echo(4, .info, other: "1").judge(), [], "indeterminate"),
       ], cover: EchoAnomaly.self)
   }
 

@@ -26,8 +26,8 @@ extension EchoAnomaly: AnomalyKind {
       [
         Cause("the handler of echo refuses the request with an error", when: [.refused]),
         Cause(
-          "the handler of echo replies with an indefinite error, or with a body that is not a valid "
-            + "echo_ok", when: [.wrongReply]),
+          "the handler of echo replies with an indeterminate error, or with a body that is not a "
+            + "valid echo_ok", when: [.wrongReply]),
         Cause(
           "the handler of echo fails, blocks or ends without a reply, or its reply is wrong or late",
           when: [.unanswered]),
