@@ -72,9 +72,14 @@ struct ComparedRun {
       }
     }
     let checkedCount: Double = try document["checked"]["operations"].double()
-    if let share: Double = try? document["node_busy_share"].double(),
+    if let loadSeconds: Double = try? document["node_cpu_seconds"].double(),
+      let count: Double = try? document["operations"]["all"]["count"].double(), count > 0
+    {
+      microseconds = loadSeconds * 1e6 / count
+    } else if let share: Double = try? document["node_busy_share"].double(),
       let rate: Double = rates["all"], rate > 0
     {
+      // In a result without `node_cpu_seconds`, the share and the rate cover the same period.
       microseconds = share * 1e6 / rate
     } else {
       microseconds = processorSeconds * 1e6 / max(checkedCount, 1)

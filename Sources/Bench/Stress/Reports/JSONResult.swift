@@ -130,6 +130,7 @@ extension JSONEmitter {
     member("reply_bytes", figures.replyByteCount)
     member("timeouts", figures.timeoutCount)
     member("due_and_never_begun", figures.neverBegunCount)
+    member("node_cpu_seconds", figures.nodeProcessorSeconds)
     member("node_busy_share", figures.nodeBusyShare)
     member("bench_busy_share", figures.benchBusyShare)
   }

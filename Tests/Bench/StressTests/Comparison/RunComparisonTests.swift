@@ -38,6 +38,18 @@ import Testing
     #expect(row == cells.map { "seed \($0) changed" })
   }
 
+  /// Earlier releases have no `node_cpu_seconds`, and their share is relative to the same period as the rate.
+  @Test(arguments: [(#""node_cpu_seconds":0.5,"#, 500.0), ("", 750.0)])
+  func theTimePerOperationComesFromTheProcessorTime(member: String, microseconds: Double) throws {
+    var run = SampleRun()
+    run.addLoad()
+    let result = JSONResult.text(of: run.judgement).replacing(/"node_cpu_seconds":[^,]*,/, with: "")
+      .replacing(#""node_busy_share""#, with: member + #""node_busy_share""#)
+    let bytes = Array(result.utf8)
+    let document = try JSONDocument(bytes.bytes)
+    #expect(try ComparedRun(document).microseconds == microseconds)
+  }
+
   @Test(arguments: [
     (100.0, 150.0, "+50.0 %"), (100, 50, "-50.0 %"), (3, 3, ""), (0, 4, "new"),
     (4, 0, "-100.0 %"), (0, 0, ""),

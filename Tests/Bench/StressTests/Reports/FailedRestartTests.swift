@@ -35,12 +35,14 @@ import Testing
     }
   }
 
-  @Test(arguments: kinds) func aFailedRestartHasNoProcessorShares(kind: ProtocolViolationKind) {
+  @Test(arguments: kinds) func aFailedRestartOmitsOnlyTheTimePerOperation(
+    kind: ProtocolViolationKind
+  ) {
     let judgement = run(endingWith: kind)
     for text in reports(of: judgement) {
-      for phrase in ["of a core", "µs per operation", "could not keep up"] {
-        #expect(text.contains(phrase) == (kind == .exited), "\(phrase)")
-      }
+      #expect(text.contains("node 38 % and bench 75 % of a core"))
+      #expect(text.contains("waited for a processor 50 % of the time."))
+      #expect(text.contains("µs per operation") == (kind == .exited))
     }
     let page = HTMLReport(judgement: judgement).html
     #expect(page.contains("node CPU per operation") == (kind == .exited))

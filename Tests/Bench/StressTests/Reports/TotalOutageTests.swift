@@ -10,13 +10,14 @@ import Testing
 @Suite struct TotalOutageTests {
   private static let limit: UInt64 = 5_000_000_000
 
-  /// A run of two nodes with one operation, whose duration is far below the processor time of the restart.
+  /// A run of two nodes on a busy machine, whose only operation takes far less time than the restart.
   private func run(_ change: (inout SampleRun) -> Void = { _ in }) -> RunJudgement {
     var run = SampleRun()
     (run.options.nodeCount, run.options.timeLimitSeconds, run.options.ratePerSecond) = (2, 5, 1000)
     run.figures.record(0, outcome: .ok, nanoseconds: 100_000, at: 100_000)
-    run.figures.neverBegunCount = 4999
-    (run.figures.nodeProcessorSeconds, run.figures.runQueueSeconds) = (0.02, 0.01)
+    (run.figures.neverBegunCount, run.figures.measuredSeconds) = (4999, 5)
+    (run.figures.nodeProcessorSeconds, run.figures.benchProcessorSeconds) = (0.1, 0.05)
+    run.figures.runQueueSeconds = 2
     run.injectedFaults = [InjectedFault(.kill([0, 1]), start: 100_000, end: Self.limit)]
     change(&run)
     return run.judgement
@@ -30,8 +31,19 @@ import Testing
       JSONResult.text(of: judgement), HTMLReport(judgement: judgement).html,
     ] {
       #expect(text.contains("Every node was down") && text.contains("--nemesis-interval"))
-      #expect(!text.contains("keep up") && !text.contains("of a core"))
+      #expect(!text.contains("keep up"))
     }
+  }
+
+  @Test func theSharesCoverTheOutage() {
+    let judgement = run()
+    let summary = TerminalSummary(judgement: judgement, columnCount: 200).text
+    for text in [summary, HTMLReport(judgement: judgement).html] {
+      #expect(text.contains("nodes 2 % and bench 1 % of a core"))
+    }
+    let result = JSONResult.text(of: judgement)
+    #expect(
+      result.contains(#""node_cpu_seconds":0.1,"node_busy_share":0.02,"bench_busy_share":0.01"#))
   }
 
   @Test(arguments: [true, false]) func anOutageHasNoTimePerOperation(isOutage: Bool) {
@@ -41,12 +53,15 @@ import Testing
     #expect(summary.contains("µs per operation") != isOutage)
     #expect(page.contains("µs per operation") != isOutage)
     #expect(page.contains("node CPU per operation") != isOutage)
-    #expect(JSONResult.text(of: judgement).contains(#/"node_busy_share": *[1-9]/#))
   }
 
-  @Test func timeoutsOfTheFinalPhaseDoNotSuggestAnIdleMachine() {
-    let judgement = run { ($0.figures.timeoutCount, $0.figures.nodeProcessorSeconds) = (2, 0) }
-    #expect(judgement.result.disturbances.decidingRun == "The same run without faults")
+  @Test func timeoutsAreAttributedToTheMachineOnlyIfItWasBusy() {
+    let idle = run { ($0.figures.timeoutCount, $0.figures.runQueueSeconds) = (2, 0.01) }
+    #expect(idle.result.disturbances.decidingRun == "The same run without faults")
+    #expect(idle.overload == nil)
+    let busy = run { $0.figures.timeoutCount = 2 }
+    #expect(busy.result.disturbances.decidingRun?.hasSuffix("and on an idle machine") == true)
+    #expect(busy.overload?.contains("waited for a processor 40 % of the time. ") == true)
   }
 
   @Test(arguments: [(999_999, false), (1_000_000, true)])

@@ -59,6 +59,7 @@ struct SimulatedRun {
     serve(&load, by: &node)
     load.stopBeginning()
     load.endMainPhase()
+    load.figures.measuredSeconds = load.figures.seconds
     load.figures.runQueueSeconds = runQueueShare * load.figures.seconds
     let count = load.workload.operationCount()
     advance(&load, by: .nanoseconds(inSeconds: options.recoverySeconds ?? 0))
