@@ -8,7 +8,8 @@ import MKExplaining
 /// It starts from the checker's verdict and applies these rules in order:
 ///
 /// 1. *Unknown* if a protocol violation makes Maelstrom's checker fail.
-/// 2. *Invalid* if the availability is too low, if Maelstrom would stop reading a node, or if a node exited.
+/// 2. *Invalid* if the availability is too low, if Maelstrom would stop reading a node, or if a node exited or
+///    failed to restart.
 /// 3. *Unknown* instead of valid if the record of the run is incomplete or in doubt.
 /// 4. In a replay, the `Ruling` that a hunt would give, if it judges the run.
 /// 5. *Invalid* in a strict run if it has a violation that Maelstrom tolerates, such as an unserved request.
@@ -66,7 +67,7 @@ struct RunVerdict: Sendable {
     for kind in violations.kinds where kind.consequence == .leavesVerdictOpen {
       check.endAnalysis(because: kind.rule)
     }
-    let losses: [String] = [violations.exitedNodes, violations.mutedNodes].compactMap(\.self)
+    let losses: [String] = [violations.failedNodes, violations.mutedNodes].compactMap(\.self)
     let shortfall: String? = losses.isEmpty ? observations.lowAvailability(check.okFraction) : nil
     var verdict: Verdict = losses.isEmpty && shortfall == nil ? check.verdict : .invalid
     var reasons: [String] =
@@ -179,20 +180,22 @@ extension ProtocolViolations {
     let names: [String] = kinds.filter { $0.consequence == .mutesNode }.map(\.name)
     // Maelstrom misses a second init_ok that arrives before it has closed the client.
     let verb: String = count(of: .secondInitOK) > 0 ? "may" : "would"
-    return
-      "Maelstrom \(verb) lose contact with \(nodes(.mutesNode)): \(names.joined(separator: ", "))."
+    let muted: String = nodes { $0.consequence == .mutesNode }
+    return "Maelstrom \(verb) lose contact with \(muted): \(names.joined(separator: ", "))."
   }
 
-  fileprivate var exitedNodes: String? {
-    guard contains(.failsTest) else { return nil }
-    let alternative: String = count(of: .notInitialized) > 0 ? ", or failed to restart" : ""
-    return "\(nodes(.failsTest)) exited before the test ended\(alternative)."
+  fileprivate var failedNodes: String? {
+    let exited: String = nodes { $0 == .exited }
+    let uninitialized: String = nodes { $0 == .notInitialized }
+    var clauses: [String] = []
+    if !exited.isEmpty { clauses.append("\(exited) exited before the test ended") }
+    if !uninitialized.isEmpty { clauses.append("\(uninitialized) failed to restart") }
+    return clauses.isEmpty ? nil : clauses.joined(separator: ", and ") + "."
   }
 
-  /// The names of the nodes whose retained violations have this consequence.
-  private func nodes(_ consequence: ProtocolViolationKind.Consequence) -> String {
-    examples.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(
-      separator: ", ")
+  /// The names of the nodes that have a retained violation of a selected kind.
+  private func nodes(where isSelected: (ProtocolViolationKind) -> Bool) -> String {
+    examples.filter { isSelected($0.kind) }.map(\.node).distinct.joined(separator: ", ")
   }
 }
 

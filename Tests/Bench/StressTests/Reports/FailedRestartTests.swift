@@ -48,4 +48,17 @@ import Testing
     #expect(page.contains("node CPU per operation") == (kind == .exited))
     #expect(JSONResult.text(of: judgement).contains(#/"node_busy_share": *0\.3/#))
   }
+
+  @Test(
+    arguments: [
+      ([.exited, .exited], "n0, n1 exited before the test ended."),
+      ([.notInitialized, .notInitialized], "n0, n1 failed to restart."),
+      ([.notInitialized, .exited], "n1 exited before the test ended, and n0 failed to restart."),
+    ] as [([ProtocolViolationKind], String)])
+  func theReasonSaysWhatEachNodeDid(kinds: [ProtocolViolationKind], reason: String) {
+    var run = SampleRun()
+    run.addLoad()
+    for (node, kind) in kinds.enumerated() { run.faults.add(kind, of: "n\(node)", time: 0) }
+    #expect(run.judgement.reasons == [reason])
+  }
 }
