@@ -25,7 +25,7 @@ private func program(_ bytes: [UInt8]) -> String? {
   var machine = Machine(bytes: bytes[...])
   let emitted = emitting { emitter in machine.value(into: &emitter, depthMax: 100) }
   guard (try? NaiveJSON.read(emitted)) != nil else { return "emitted what is invalid: \(emitted)" }
-  return ScannerAgreement.disagreement(on: emitted.span.bytes)
+  return withExactCopy(of: emitted) { ScannerAgreement.disagreement(on: $0) }
 }
 
 /// A tree survives a round trip, and emitting it again gives the same bytes.
@@ -68,11 +68,11 @@ private struct Machine {
       guard depthMax > 0 else { return emitter.null() }
       emitter.beginObject()
       while byte() % 4 != 0 {
-        emitter.name(utf8: string().span.bytes)
+        withExactCopy(of: string()) { emitter.name(utf8: $0) }
         value(into: &emitter, depthMax: depthMax - 1)
       }
       emitter.endObject()
-    case 5: emitter.string(utf8: string().span.bytes)
+    case 5: withExactCopy(of: string()) { emitter.string(utf8: $0) }
     case 6: emitter.integer(Int64(bitPattern: word()))
     case 7: emitter.integer(word())
     case 8: emitter.integer(Int8(bitPattern: byte()))

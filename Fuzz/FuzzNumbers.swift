@@ -59,10 +59,12 @@ private func element(_ bytes: [UInt8]) -> String? {
   let array = [0x5B] + bytes + [0x5D]
   let expected = (try? NaiveJSON.read(array)) != nil
   let read = Result { () throws(JSONError) -> JSONSlice in
-    var scanner = JSONScanner(array.span.bytes)
-    let slice = try scanner.value()
-    try scanner.end()
-    return slice
+    try withExactCopy(of: array) { text throws(JSONError) in
+      var scanner = JSONScanner(text)
+      let slice = try scanner.value()
+      try scanner.end()
+      return slice
+    }
   }
   let isRead = read == .success(JSONSlice(start: 0, end: array.count))
   return isRead == expected ? nil : "the array is \(read)"

@@ -85,10 +85,11 @@ enum SeenRefusal: Equatable {
 // MARK: The node's parsers
 
 private func decodedGenerally(_ bytes: [UInt8], from start: Int, to end: Int) -> SeenRequest {
-  let text = bytes.span.bytes
   var batch = RequestBatch()
   do throws(LineProblem) {
-    try GeneralRequestParser.parse(text.extracting(0..<end), from: start, into: &batch)
+    try withExactCopy(of: bytes[..<end]) { text throws(LineProblem) in
+      try GeneralRequestParser.parse(text, from: start, into: &batch)
+    }
     return seen(batch, bytes)
   } catch {
     return .dropped(error)
@@ -99,8 +100,10 @@ private func decodedWithinLimits(_ bytes: [UInt8], from start: Int, to end: Int)
   var parser: RequestParser = RequestParser(lineByteCountMax: NaiveLimits.lineByteCountMax)
   var batch: RequestBatch = RequestBatch(keyCountMax: NaiveLimits.keyCountMax)
   var dropped: LineProblem?
-  _ = parser.parse(bytes.span.bytes, from: start, to: end + 1, atMost: 1, into: &batch) {
-    problem, _ in dropped = problem
+  withExactCopy(of: bytes) { text in
+    _ = parser.parse(text, from: start, to: end + 1, atMost: 1, into: &batch) { problem, _ in
+      dropped = problem
+    }
   }
   if batch.count == 0, let dropped { return .dropped(dropped) }
   return seen(batch, bytes)
@@ -134,7 +137,7 @@ private func decoded(
   _ bytes: [UInt8], by decode: (RawSpan, inout RequestBatch) -> Int?
 ) -> (request: SeenRequest, end: Int)? {
   var batch = RequestBatch()
-  let end = decode(bytes.span.bytes, &batch)
+  let end = withExactCopy(of: bytes) { decode($0, &batch) }
   return end.map { (seen(batch, bytes), $0) }
 }
 

@@ -4,6 +4,20 @@ protocol FuzzTarget: Sendable {
   static func check(_ text: RawSpan) -> String?
 }
 
+/// Calls `body` with a copy of the bytes whose allocation has exactly their size.
+///
+/// An array has a header before its elements, and often spare capacity after them. AddressSanitizer
+/// reports no access to either, so an array would hide a read beyond the input.
+func withExactCopy<Value, Failure>(
+  of bytes: some Collection<UInt8>, _ body: (RawSpan) throws(Failure) -> Value
+) throws(Failure) -> Value {
+  let copy = UnsafeMutableRawBufferPointer.allocate(byteCount: bytes.count, alignment: 1)
+  defer { copy.deallocate() }
+  copy.copyBytes(from: bytes)
+  let text = UnsafeRawBufferPointer(copy)
+  return try body(text.bytes)
+}
+
 /// The target whose name the program was started under.
 ///
 /// All targets share one program, because compiling takes longer than a short run.

@@ -7,9 +7,10 @@ enum FuzzWalk: FuzzTarget {
   static func check(_ input: RawSpan) -> String? {
     let bytes = input.withUnsafeBytes { Array($0) }
     guard let count = bytes.first.map(Int.init), bytes.count > count else { return nil }
-    let text = Array(bytes[(count + 1)...])
     var endsSeen = 0
-    return WalkAgreement.disagreement(
-      on: text.span.bytes, program: Array(bytes[1..<count + 1]), endsSeen: &endsSeen)
+    return withExactCopy(of: bytes[(count + 1)...]) { text in
+      WalkAgreement.disagreement(
+        on: text, program: Array(bytes[1..<count + 1]), endsSeen: &endsSeen)
+    }
   }
 }
