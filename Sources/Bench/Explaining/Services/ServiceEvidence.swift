@@ -24,8 +24,10 @@ package struct ServiceEvidence {
   package init(for explanation: Explanation, of kind: any AnomalyKind, in record: ServiceRecord) {
     guard !record.calls.isEmpty, let search = EvidenceSearch(explanation, record) else { return }
     var isProven: Bool = false
+    let updates: [(read: Int, write: Int)] =
+      kind is CounterAnomaly ? record.lostCounterUpdates : record.lostUpdates
     let found: [ServiceEvidence?] =
-      search.fates() + [search.staleRead(), search.lateWrite(), search.lostUpdate()]
+      search.fates() + [search.staleRead(), search.lateWrite(), search.lostUpdate(among: updates)]
     for case let evidence? in found {
       let all: Set<Symptom> = explanation.symptoms.union(evidence.symptoms)
       // The erasure of a value shows a lost update already.
@@ -279,14 +281,12 @@ private struct EvidenceSearch {
     return nil
   }
 
-  func lostUpdate() -> ServiceEvidence? {
+  func lostUpdate(among updates: [(read: Int, write: Int)]) -> ServiceEvidence? {
     // A sum still lacks an update that was lost long before it was read.
     let during: Range<Int> = record.indices(
       during: (symptoms.contains(.tooLow) ? .min : span.lowerBound)...span.upperBound)
     let own: Set<Int> = Set(periods.flatMap(indices(of:)))
-    let candidates: [(read: Int, write: Int)] = record.lostUpdates.filter {
-      during.contains($0.write)
-    }
+    let candidates: [(read: Int, write: Int)] = updates.filter { during.contains($0.write) }
     // A value that was never returned is explained if its own write was replaced. That matters only
     // if the value's encoding hides it from the search for erasures.
     let isMissing: Bool = symptoms.contains(.neverReturned)

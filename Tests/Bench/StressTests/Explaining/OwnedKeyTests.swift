@@ -2,10 +2,11 @@ import MKNodeServices
 import MKPlatform
 import Testing
 
+@testable import MKChecking
 @testable import MKCluster
 @testable import MKExplaining
 
-/// A node that owns a key loses no update, even if it also reads the key for its clients.
+/// In a counter, a node that owns a key loses no update, even if it also reads the key for its clients.
 @Suite struct OwnedKeyTests {
   private struct Call {
     let node: Int
@@ -43,8 +44,12 @@ import Testing
     ]
   }
 
-  /// Returns the number of lost updates in these calls on one key of seq-kv.
   private func lostUpdateCount(in calls: [Call]) -> Int {
+    record(of: calls).lostCounterUpdates.count
+  }
+
+  /// Returns the record of these calls on one key of seq-kv.
+  private func record(of calls: [Call]) -> ServiceRecord {
     let endpoints = EndpointNumbers(nodeCount: 2)
     let service = endpoints.number(of: .service(.sequential)) ?? 0
     var log = DeliveryLog()
@@ -63,11 +68,22 @@ import Testing
       }
     }
     return ServiceRecord(log.entries, gap: nil, between: endpoints) { lines[Int($0.tag)] }
-      .lostUpdates.count
   }
 
   @Test func anOwnerReplacesItsAcknowledgedValue() {
     #expect(lostUpdateCount(in: successiveWrites(over: 0, at: 0)) == 0)
+  }
+
+  /// Other workloads have anomalies whose causes would not name the race without the proof.
+  @Test func onlyACounterLosesTheProof() {
+    var explanation = Explanation(summary: "It is wrong.", lines: [])
+    explanation.periods = [NodePeriod(node: 0, period: 0...100)]
+    func isProven(_ kind: any AnomalyKind, by calls: [Call]) -> Bool {
+      ServiceEvidence(for: explanation, of: kind, in: record(of: calls)).symptoms == [.lostUpdate]
+    }
+    #expect(!isProven(CounterAnomaly.readWentBack, by: successiveWrites(over: 0, at: 0)))
+    #expect(isProven(CounterAnomaly.readWentBack, by: overlappingWrites(over: 0, at: 0)))
+    #expect(isProven(TransactionAnomaly.incompatibleOrder, by: successiveWrites(over: 0, at: 0)))
   }
 
   @Test func otherNodesMayReadAnOwnedKey() {
