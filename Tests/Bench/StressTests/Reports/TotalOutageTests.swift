@@ -46,6 +46,14 @@ import Testing
       result.contains(#""node_cpu_seconds":0.1,"node_busy_share":0.02,"bench_busy_share":0.01"#))
   }
 
+  @Test(arguments: [true, false]) func anOutageDoesNotRuleOutASaturation(isOutage: Bool) {
+    let judgement = run {
+      $0.options.ratePerSecond = nil
+      if !isOutage { $0.injectedFaults = [] }
+    }
+    #expect(judgement.facts.contains { $0.text.hasSuffix("neither was saturated") } != isOutage)
+  }
+
   @Test(arguments: [true, false]) func anOutageHasNoTimePerOperation(isOutage: Bool) {
     let judgement = run { if !isOutage { $0.injectedFaults = [] } }
     let summary = TerminalSummary(judgement: judgement, columnCount: 200).text
