@@ -110,7 +110,7 @@ import Testing
     #expect(cause.hasPrefix(Self.restart + Self.lateWrite.lowercased()))
   }
 
-  @Test func inEveryAnomalyOnlyAReplacingWriteLeavesTheRestartPossible() {
+  @Test func inEveryAnomalyOnlyAReplacingWriteOrAStaleReadLeavesTheRestartPossible() {
     let kinds: [[any AnomalyKind]] = [
       KafkaAnomaly.allCases, CounterAnomaly.allCases, SetAnomaly.allCases,
       TransactionAnomaly.allCases, UniqueIDsAnomaly.allCases, RegisterAnomaly.allCases,
@@ -123,8 +123,10 @@ import Testing
         let proven = anomaly.cause
         #expect(proven.dropFirst() == proof.text.dropFirst() + ".", "\(kind)")
         anomaly.circumstances.insert(.restarts)
-        let replaces = !proof.symptoms.isDisjoint(with: [.lateWrite, .erasingWrite, .lostUpdate])
-        #expect(anomaly.cause == (replaces ? Self.restart + proof.text + "." : proven), "\(kind)")
+        let isCertain = proof.symptoms.isDisjoint(with: [
+          .lateWrite, .erasingWrite, .lostUpdate, .staleRead, .staleReplica,
+        ])
+        #expect(anomaly.cause == (isCertain ? proven : Self.restart + proof.text + "."), "\(kind)")
       }
     }
   }

@@ -125,6 +125,21 @@ import Testing
     #expect(cause.contains("killed and restarted") && !cause.contains("older write"), "\(cause)")
   }
 
+  @Test(arguments: [true, false]) func aStaleReadIsTheOnlyCauseUnlessANodeWasKilled(hasKill: Bool)
+    throws
+  {
+    var requests = Self.adds("delta", to: [1, 1, 1])
+    if hasKill {
+      requests.insert(contentsOf: [#"{"begin":"kill","of":["n1"]}"#, #"{"end":"kill"}"#], at: 2)
+    }
+    let run = try MistakenRun(
+      "StaleCounter", "--recovery 0",
+      replay: [#"{"options":\#(Self.counter + ["worst"])}"#] + requests)
+    let cause = try cause(of: "wrong-final-read", in: run)
+    #expect(cause.contains("read an old value from seq-kv"))
+    #expect(cause.hasPrefix(hasKill ? "Possibly a node was killed and restarted" : "The node read"))
+  }
+
   @Test(arguments: [
     ("OffByOne", "--seq-kv fresh", false), ("ReplicaCounter", "--concurrency 1", true),
   ])
