@@ -53,8 +53,8 @@ package struct Timeline: Sendable {
 
   /// Closes the last, partial interval.
   ///
-  /// A tail too short to give a rate is dropped. There is no tail if the last operation completed before the
-  /// current interval began.
+  /// A tail too short to give a rate is dropped. There is no tail if the load ended before the current
+  /// interval began.
   mutating func finish(at now: Instant) {
     _ = advance(to: now)
     let seconds = now.seconds(since: start)

@@ -211,10 +211,17 @@ extension RunJudgement.Condition {
     return switch assertion.metric {
     case .latency, .stableLatency: Quantity.duration(UInt64(value))
     case .memory: Quantity.size(Quantity.clamped(value))
-    case .rate, .errors: Quantity.grouped(Quantity.clamped(value))
+    case .rate: rateText(value)
+    case .errors: Quantity.grouped(Quantity.clamped(value))
     case .availability: Quantity.share(value)
     case .messagesPerOperation: Quantity.fixed(value, digits: 2)
     }
+  }
+
+  /// Formats a rate, with up to two decimals if it is low, or with all if the rounded rate would contradict the result.
+  private func rateText(_ rate: Double) -> String {
+    let rounded: Double = rate < 100 ? (rate * 100).rounded() / 100 : rate.rounded(.down)
+    return assertion.holds(for: rounded) == holds ? Quantity.rate(rounded) : rate.exactText
   }
 
   /// The sentence for a condition that fails.

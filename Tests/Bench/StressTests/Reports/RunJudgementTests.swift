@@ -87,6 +87,36 @@ import Testing
   }
 
   @Test(arguments: [
+    ("rate<=2", 4.0 / 1.5, "FAILS, it is 2.67"), ("rate>1", 0.25, "FAILS, it is 0.25"),
+    ("rate<=2", 2, "holds, it is 2"), ("rate>50", 99.5, "holds, it is 99.5"),
+    ("rate>900", 552.75, "FAILS, it is 552"), ("rate>900", 51_234.5, "holds, it is 51,234"),
+    ("rate<=2", 2.001, "FAILS, it is 2.001"), ("rate>=2", 1.9995, "FAILS, it is 1.9995"),
+    ("rate>500", 500.25, "holds, it is 500.25"), ("rate==500", 500.25, "FAILS, it is 500.25"),
+  ])
+  func aRateHasTheDecimalsThatItsResultNeeds(text: String, rate: Double, result: String) throws {
+    let condition = RunJudgement.Condition(assertion: try Assertion(parsing: text), value: rate)
+    #expect(condition.text == "\(text): \(result)")
+  }
+
+  @Test(
+    arguments: [
+      (nil, 0, true), (nil, 0.19, true), (.kill([]), 0, true), (nil, 0.2, false),
+      (.kill([0]), 0, false), (.pause([0]), 0, false), (.partitionServices([0]), 0, false),
+    ] as [(FaultEvent?, Double, Bool)])
+  func onlyAnUndisturbedRunRulesOutASaturation(
+    fault: FaultEvent?, runQueueShare: Double, isRuledOut: Bool
+  ) {
+    var run = SampleRun()
+    run.addLoad()
+    run.injectedFaults = fault.map { [InjectedFault($0, start: 0, end: 1000)] } ?? []
+    run.figures.runQueueSeconds = runQueueShare * run.figures.measuredSeconds
+    let ending = isRuledOut ? ": neither was saturated" : "of a core during the load"
+    #expect(run.judgement.facts.contains { $0.text.hasSuffix(ending) })
+    run.figures.benchProcessorSeconds = run.figures.measuredSeconds
+    #expect(run.judgement.facts.contains { $0.text.hasSuffix(": limited by the bench") })
+  }
+
+  @Test(arguments: [
     ("p50<1s", "no operation"), ("max>=0ns", "no operation"), ("send.p99<1us", "no send"),
     ("poll.p50>=0ns", "no poll"), ("assign.max<1ns", "no assign"), ("rate<1", "no operation"),
     ("rate>=0", "no operation"), ("availability>=1", "no operation"),

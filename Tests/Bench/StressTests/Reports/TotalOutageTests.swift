@@ -48,7 +48,7 @@ import Testing
 
   @Test(arguments: [true, false]) func anOutageDoesNotRuleOutASaturation(isOutage: Bool) {
     let judgement = run {
-      $0.options.ratePerSecond = nil
+      ($0.options.ratePerSecond, $0.figures.runQueueSeconds) = (nil, 0)
       if !isOutage { $0.injectedFaults = [] }
     }
     #expect(judgement.facts.contains { $0.text.hasSuffix("neither was saturated") } != isOutage)
