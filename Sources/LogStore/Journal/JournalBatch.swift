@@ -53,8 +53,10 @@ public struct JournalBatch: ~Copyable {
 
   /// Adds a record for the key that was passed to `beginRecords(of:)`.
   ///
-  /// - Precondition: no other entry was added since that call, and the batch stays within
-  ///   `byteCountMax` bytes.
+  /// Appending or writing the batch to a journal empties it, so call `beginRecords(of:)` again afterwards.
+  ///
+  /// - Precondition: since that call, no other entry was added and the batch was not emptied.
+  /// - Precondition: the batch stays within `byteCountMax` bytes.
   /// - Complexity: O(n) in the bytes of the payload; amortised, since the memory may grow.
   public mutating func addRecord(_ payload: RawSpan, at offset: Offset) {
     guard let openRecords else { preconditionFailure("beginRecords must be called first") }
