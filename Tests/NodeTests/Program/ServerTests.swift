@@ -118,10 +118,16 @@ import Testing
 
   @Test func aLongLineDoesNotBlockTheNodeOnAnAlmostFullStandardError() throws {
     let node = try NodeProcess(["--stats", "1"])
+    try #require(eventually { node.restoreErrorCapacity() })
     #expect(eventually { !node.readErrors().isEmpty })
     // One line of statistics is then longer than the pipe.
     _ = try node.initialized(peers: (1..<500).map { "n\($0)" })
-    #expect(try eventually { try node.unreadErrorByteCount() > 50_000 })
+    #expect(
+      try eventually {
+        // Unread messages to the peers could block the node on its standard output.
+        while node.isReadable(within: 0) { _ = try node.readLine() }
+        return try node.unreadErrorByteCount() > 50_000
+      })
     try node.write(poll.requestLine())
     while try node.readLine() != poll.replyLine() {}
     // The truncated line is ended before the next one begins.

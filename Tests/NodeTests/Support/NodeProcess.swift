@@ -285,6 +285,14 @@ final class NodeProcess {
   /// The number of bytes that the node has written to stderr, and that have not been read.
   func unreadErrorByteCount() throws -> Int { Int(try #require(System.unreadByteCount(errors))) }
 
+  /// Gives the node's stderr pipe the usual 64 KiB, and returns whether the system allowed that.
+  ///
+  /// A new pipe is smaller while other tests exhaust the user's quota, `pipe-user-pages-soft` of pipe(7).
+  func restoreErrorCapacity() -> Bool {
+    let setPipeSize: Int32 = 1031
+    return fcntl(errors, setPipeSize, Int32(65_536)) >= 0
+  }
+
   /// Fills the node's stderr pipe, as another writer could, so that further writes would block.
   func fillErrors() {
     let shared = Foundation.open("/proc/\(id)/fd/2", O_WRONLY | O_NONBLOCK | O_CLOEXEC)
