@@ -75,8 +75,8 @@ import Testing
     #expect(figures.seconds < 0.001)
   }
 
-  /// In floating point, 110 / 1.1 is less than 100.
-  @Test(arguments: [1100, 2000, 2200] as [UInt64])
+  /// In floating point, 110 / 1.1 is less than 100, and 4.1 × 1e9 is less than 4,100,000,000.
+  @Test(arguments: [1100, 2000, 2050, 2200, 4100, 8300] as [UInt64])
   func aLoadThatKeepsItsScheduleHasExactlyItsRate(milliseconds: UInt64) throws {
     var load = try Load(at: Self.time(0)) {
       ($0.ratePerSecond, $0.timeLimitSeconds) = (100, Double(milliseconds) / 1000)
@@ -87,7 +87,9 @@ import Testing
       load.endOperation(0, outcome: .fail)
     }
     load.stopBeginning()
-    let rate = load.figures.rate
-    #expect(rate == 100)
+    let figures = load.figures
+    #expect(figures.operationCount == milliseconds / 10)
+    #expect(figures.seconds == Double(milliseconds) / 1000)
+    #expect(figures.rate == 100)
   }
 }
