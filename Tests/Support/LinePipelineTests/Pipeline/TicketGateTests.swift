@@ -16,7 +16,7 @@ import Testing
   /// Passes `count` numbers through a row of gates, by threads that take the numbers in turn.
   private func expectOrder(
     of count: Int, threadCount: Int, gateCount: Int = 1,
-    pause: @escaping @Sendable (Int) -> Void = { _ in }
+    pause: @escaping @Sendable (Int, borrowing TicketGate) -> Void = { _, _ in }
   ) throws {
     let stages = (0..<gateCount).map { _ in Guarded() }
     let done = DispatchSemaphore(value: 0)
@@ -26,7 +26,7 @@ import Testing
           for stage in stages {
             stage.gate.wait(for: number)
             stage.passed.append(number)
-            pause(number)
+            pause(number, stage.gate)
             stage.gate.pass()
           }
         }
@@ -43,10 +43,18 @@ import Testing
     try expectOrder(of: Effort.rounds(3_000), threadCount: threadCount, gateCount: gateCount)
   }
 
-  /// The pauses are about as long as the other thread spins before it sleeps.
+  /// Each turn but the last ends only when the other thread has stopped spinning.
   @Test func sleepersAreWoken() throws {
-    try expectOrder(of: 3_000, threadCount: 2) { number in
-      if number % 3 == 0 { usleep(UInt32(number % 150)) }
+    let count = 10_000
+    try expectOrder(of: count, threadCount: 2) { number, gate in
+      while number < count - 1, !gate.hasSleepers { usleep(1) }
+    }
+  }
+
+  /// The turns last from no time to twice the other thread's spin, so some end just as it goes to sleep.
+  @Test func aThreadThatIsAboutToSleepGetsItsTurn() throws {
+    try expectOrder(of: 2 * TicketGate.spinCountMax, threadCount: 2) { number, gate in
+      for _ in 0..<number where gate.hasSleepers { break }
     }
   }
 
