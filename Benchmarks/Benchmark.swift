@@ -51,6 +51,12 @@ class Benchmark: XCTestCase {
   @_optimize(none)
   private static func mergeFreedBlocks() { free(malloc(1 << 14)) }
 
+  /// Returns the heap's free memory to the system, if the C library can, so that later work does not reuse it.
+  static func trimHeap() {
+    guard let trim: UnsafeMutableRawPointer = dlsym(nil, "malloc_trim") else { return }
+    _ = unsafeBitCast(trim, to: (@convention(c) (Int) -> Int32).self)(0)
+  }
+
   /// Prints a job's line from the samples of each contender, with two spaces between columns.
   ///
   /// scripts/bench turns the line into a heading and a row for each contender.

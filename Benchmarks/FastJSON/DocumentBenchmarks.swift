@@ -5,6 +5,8 @@ import Foundation
 ///
 /// With `TEXTS=DIRECTORY` the documents are also written there, a file for each kind, for
 /// scripts/documents.
+///
+/// FastJSON keeps no value, by design. JSONSerialization must build a tree, which is then traversed.
 final class DocumentBenchmarks: FastJSONBenchmark {
   func testReadingEveryValue() throws {
     let directory = ProcessInfo.processInfo.environment["TEXTS"]

@@ -6,6 +6,9 @@ import XCTest
 ///
 /// JSONSerialization and JSONEncoder are told not to escape slashes; the order of their members and
 /// their forms of doubles are their own, so that the checksum of doubles counts elements.
+///
+/// FastJSON writes into a reused buffer, by design, and a run copies the constant parts of the reply as literals.
+/// Foundation needs each reply as a dictionary or a struct, and allocates each result.
 final class EmitterBenchmarks: FastJSONBenchmark {
   private struct Reply: Encodable {
     let src: String

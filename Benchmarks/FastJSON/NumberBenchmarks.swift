@@ -2,6 +2,8 @@ import FastJSON
 import Foundation
 
 /// Arrays of numbers, read and added up.
+///
+/// FastJSON adds each number as it reads it, by design. Foundation first builds the arrays.
 final class NumberBenchmarks: FastJSONBenchmark {
   func testIntegers() throws {
     let text = BenchmarkText.integers(Self.itemCount)

@@ -2,6 +2,9 @@ import FastJSON
 import Foundation
 
 /// Stepping over values, checked in full: large documents of several kinds, and short lines.
+///
+/// Foundation has no call that only validates. JSONSerialization builds all values. JSONDecoder builds an index
+/// of the text, and checks strings and numbers in full only when they are decoded.
 final class SkipBenchmarks: FastJSONBenchmark {
   func testDocuments() throws {
     let documents = BenchmarkText.documents(

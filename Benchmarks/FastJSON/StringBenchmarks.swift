@@ -2,6 +2,8 @@ import FastJSON
 import Foundation
 
 /// Strings of a kilobyte, checked and decoded into bytes that are used again.
+///
+/// Foundation cannot decode into the caller's memory, so it allocates each string, and an array of them.
 final class StringBenchmarks: FastJSONBenchmark {
   func testASCII() throws {
     try compareDecoding("ascii", ["plain ", "words ", "of ", "several ", "lengths "])

@@ -41,6 +41,7 @@ final class CodingBenchmarks: FastJSONBenchmark {
         ]))
   }
 
+  /// The emitter's buffer is reused, whereas JSONEncoder must allocate each result.
   func testEncodeMaelstromLinesIntoAnEmitter() throws {
     let requests = try requests()
     let encoder = FastJSONEncoder()

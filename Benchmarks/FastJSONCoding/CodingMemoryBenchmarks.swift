@@ -59,8 +59,7 @@
     /// Returns the peak of the resident memory during `work`, less that before it, in MiB.
     private static func growth(during work: () throws -> Void) throws -> Int {
       // Free memory is returned to the system first, since `work` would reuse it unnoticed.
-      let trim = try XCTUnwrap(dlsym(nil, "malloc_trim"))
-      _ = unsafeBitCast(trim, to: (@convention(c) (Int) -> Int32).self)(0)
+      Benchmark.trimHeap()
       // This resets the peak; see proc_pid_clear_refs(5).
       try XCTUnwrap(FileHandle(forWritingAtPath: "/proc/self/clear_refs")).write(
         contentsOf: Data("5".utf8))

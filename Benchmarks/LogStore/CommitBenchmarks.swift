@@ -26,7 +26,7 @@ final class CommitBenchmarks: LogStoreBenchmark {
             for round in 0..<Self.operationCount {
               naive.commit(Int64(round % 100), of: keys[walk.next()])
             }
-            return keys.reduce(0) { $0 &+ Int(naive.committed[$1] ?? 0) }
+            return naive.committed.values.reduce(0) { $0 &+ Int($1) }
           }))
     }
     try measure(jobs)

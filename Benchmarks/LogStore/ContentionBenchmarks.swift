@@ -22,7 +22,6 @@ final class ContentionBenchmarks: LogStoreBenchmark {
 
   private static let seconds = isFull ? 0.5 : 0.005
   private static let payload = [UInt8](repeating: UInt8(ascii: "7"), count: 100)
-  private static let key = Array("orders".utf8)
   /// These records fill the largest poll.
   private static let initialRecordCount = 1_000
 

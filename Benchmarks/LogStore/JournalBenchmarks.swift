@@ -61,10 +61,11 @@ final class JournalBenchmarks: LogStoreBenchmark {
     try measure(Job("fill  500 records a batch", itemCount: count, [filling]))
   }
 
-  /// Batches of several sizes, without syncs and with one each, beside the same bytes written and
+  /// Batches of several sizes, without syncs and with one each, beside as many bytes written and
   /// synced with bare system calls.
   ///
-  /// An item is a batch.
+  /// An item is a batch. The bare calls show what the disk alone costs: they write one prepared batch again and
+  /// again, whereas the journal's time includes filling each batch and computing its checksum.
   func testAppends() throws {
     let keys = Self.keys(10)
     var jobs: [Job] = []

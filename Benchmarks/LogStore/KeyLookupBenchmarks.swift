@@ -2,6 +2,8 @@ import LogStore
 import XCTest
 
 /// From a key to its log: by the number of logs and by the length of keys, hits and misses.
+///
+/// The twin's dictionary holds the very arrays that it is asked for, so a hit compares no bytes.
 final class KeyLookupBenchmarks: LogStoreBenchmark {
   func testByNumberOfLogs() throws {
     var jobs: [Job] = []

@@ -98,7 +98,9 @@ final class LockBenchmarks: LogStoreBenchmark {
     let (keys, payload) = (Self.keys(100), Array("12345".utf8))
     let logs = Logs(seed: 1)
     let batchCount: Int = Self.operationCount / 640
+    var runCount: Int = 0
     let batches: Contender = Contender("LogStore") {
+      runCount += 1
       for round in 0..<batchCount {
         logs.write { table in
           for index in 0..<64 {
@@ -111,6 +113,6 @@ final class LockBenchmarks: LogStoreBenchmark {
       return logs.statistics.recordCount
     }
     try measure(Job("lock  64 appends for each acquisition", itemCount: 64 * batchCount, [batches]))
-    XCTAssertEqual(logs.statistics.recordCount % 64, 0)
+    XCTAssertEqual(logs.statistics.recordCount, runCount * batchCount * 64)
   }
 }

@@ -36,7 +36,7 @@ final class SearchBenchmarks: LogStoreBenchmark {
     let payload: [UInt8] = [0x31]
     for count in Self.sizes(1_000, 10_000, 100_000, 1_000_000, 10_000_000) {
       for stepMax in [1, 5] {
-        let (boxed, logs) = LogTable.withLogs([[0x6B]])
+        let (boxed, logs) = LogTable.withLogs([Self.key])
         var flat = FlatLog()
         var steps = Walk(stepMax)
         var last: Int64 = -1

@@ -6,6 +6,9 @@ import Foundation
 
 /// Reading requests alone: the fast path, the general parser, and Foundation, on a line of each kind and on the
 /// lines of each kind of traffic, which differ from line to line.
+///
+/// Each side finds the lines in the text. The node's parsers check the members of a request and record their
+/// positions, by design. JSONSerialization must build a dictionary, whose members are not examined here.
 final class DecodeBenchmarks: NodeBenchmark {
   private static let lines = [
     (
@@ -60,7 +63,7 @@ final class DecodeBenchmarks: NodeBenchmark {
   /// Returns the job of decoding lines, whose checksum is the number of requests.
   private func job(_ name: String, _ text: [UInt8]) -> Job {
     let padded: [UInt8] = text + slack
-    let lines: [Data] = text.split(separator: LineFeed.byte).map { Data($0) }
+    let lineCount: Int = text.count { $0 == LineFeed.byte }
     let fast: Contender = Contender("fast path") {
       var parser = CanonicalRequestParser()
       return Self.decode(text) { start, batch in
@@ -78,10 +81,12 @@ final class DecodeBenchmarks: NodeBenchmark {
       }
     }
     let foundation: Contender = Contender("JSONSerialization") {
-      try lines.count { try JSONSerialization.jsonObject(with: $0) is [String: Any] }
+      try text.split(separator: LineFeed.byte).count {
+        try JSONSerialization.jsonObject(with: Data($0)) is [String: Any]
+      }
     }
     return Job(
-      "decode  \(name)", itemCount: lines.count, byteCount: text.count, [fast, general, foundation])
+      "decode  \(name)", itemCount: lineCount, byteCount: text.count, [fast, general, foundation])
   }
 
   /// Decodes all lines in batches, and leaves out those for which `decode` returns nil.

@@ -2,7 +2,8 @@ import FastJSON
 
 /// The naive twin: strings for keys, a dictionary of arrays for logs, replies value by value.
 ///
-/// It reads with the same scanner, so that what differs is everything but the scanning.
+/// It reads with the same scanner, so that what differs is everything but the scanning. It looks up a key
+/// twice for each send or commit, and formats records at each poll.
 struct NaiveTwinNode: Contestant, ~Copyable {
   private var records: [String: [[UInt8]]] = [:]
   private var committed: [String: Int64] = [:]
