@@ -55,12 +55,26 @@ import Testing
     #expect(TerminalSummary(judgement: judgement).text.hasSuffix(judgement.reasons[0]))
   }
 
+  @Test func theRateLineSaysThatItCountsStarts() throws {
+    let assertion = try Assertion(parsing: "rate>900")
+    let judgement = run {
+      $0.options.ratePerSecond = 1000
+      $0.options.assertions = [assertion]
+    }
+    let summary = TerminalSummary(judgement: judgement).text
+    #expect(summary.contains("1,000 of the requested 1,000 ops/s (100 %) were started;"))
+    #expect(summary.contains("rate>900: FAILS, it is 500"))
+  }
+
   /// Each row has the operations never started, the timeouts, the seconds spent waiting for a processor, and
   /// the start of the sentence.
   @Test(
     arguments: [
       (0, 0, 0, nil), (50, 0, 0, nil), (0, 0, 1.5, nil), (3000, 4, 0, nil),
-      (3000, 0, 0, "The node could not keep up: the run reached 500 of the requested 2,000 ops/s"),
+      (
+        3000, 0, 0,
+        "The node could not keep up: 500 of the requested 2,000 ops/s (25 %) were started."
+      ),
       (
         3000, 0, 1, "The machine could not keep up: a node or the bench waited for a processor 50 %"
       ),
