@@ -51,10 +51,10 @@ import Testing
     }
   }
 
-  /// The turns last from no time to twice the other thread's spin, so some end just as it goes to sleep.
-  @Test func aThreadThatIsAboutToSleepGetsItsTurn() throws {
-    try expectOrder(of: 2 * TicketGate.spinCountMax, threadCount: 2) { number, gate in
-      for _ in 0..<number where gate.hasSleepers { break }
+  /// The other thread may be spinning, about to sleep or asleep when a turn ends.
+  @Test func turnsOfVaryingLengthPassInTheirOrder() throws {
+    try expectOrder(of: 3_000, threadCount: 2) { number, _ in
+      if number % 3 == 0 { usleep(UInt32(number % 150)) }
     }
   }
 
