@@ -4,7 +4,8 @@ import Foundation
 /// dictionary of arrays.
 ///
 /// It expects valid requests. ServeBenchmarks calls it directly, and scripts/baseline builds it as
-/// a program. Its steps are never inlined, so that scripts/profile can tell them apart.
+/// a program. Its steps are never inlined, so that scripts/profile can tell them apart. A send
+/// looks up its key twice.
 struct BaselineNode<Coder: BaselineCoder> {
   private let coder: Coder = Coder()
   private var records: [String: [Coder.Value]] = [:]

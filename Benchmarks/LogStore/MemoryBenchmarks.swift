@@ -16,6 +16,7 @@ final class MemoryBenchmarks: LogStoreBenchmark {
       Self.isFull
       ? [(60_000, 16), (1_000_000, 16), (60_000, 1), (1, 10_000_000)] : [(1_000, 16), (1, 1_000)]
     for (logCount, recordCount) in shapes {
+      Self.trimHeap()
       let before = try Self.residentByteCount()
       var table = LogTable(seed: 1)
       var polledByteCount = 0

@@ -31,6 +31,7 @@ extension Contestant where Self: ~Copyable {
 }
 
 extension BaselineNode: Contestant {
+  /// Copies the input and the output once more, because Foundation works on `Data`.
   mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) throws -> Void) throws {
     let output: [UInt8] = Array(try replies(toBlock: Data(text)))
     try deliver(output.span.bytes)
@@ -38,6 +39,9 @@ extension BaselineNode: Contestant {
 }
 
 /// The node of this package: the parts that the pipeline puts together, without the descriptors.
+///
+/// Its replies can refer to records in the logs. It copies them into one array in place of the vectored write,
+/// whereas the naive twin delivers its buffer as it is.
 struct ServedNode: Contestant, ~Copyable {
   private var node: KafkaNode
   private var parser = RequestParser(lineByteCountMax: .max)

@@ -63,6 +63,7 @@ final class DecodeBenchmarks: NodeBenchmark {
   /// Returns the job of decoding lines, whose checksum is the number of requests.
   private func job(_ name: String, _ text: [UInt8]) -> Job {
     let padded: [UInt8] = text + slack
+    let data = Data(text)
     let lineCount: Int = text.count { $0 == LineFeed.byte }
     let fast: Contender = Contender("fast path") {
       var parser = CanonicalRequestParser()
@@ -81,9 +82,15 @@ final class DecodeBenchmarks: NodeBenchmark {
       }
     }
     let foundation: Contender = Contender("JSONSerialization") {
-      try text.split(separator: LineFeed.byte).count {
-        try JSONSerialization.jsonObject(with: Data($0)) is [String: Any]
+      var start: Int = 0
+      var requestCount: Int = 0
+      while let end: Int = LineFeed.firstPosition(in: text.span.bytes, from: start) {
+        if try JSONSerialization.jsonObject(with: data[start..<end]) is [String: Any] {
+          requestCount += 1
+        }
+        start = end + 1
       }
+      return requestCount
     }
     return Job(
       "decode  \(name)", itemCount: lineCount, byteCount: text.count, [fast, general, foundation])

@@ -2,8 +2,8 @@ import FastJSON
 
 /// The naive twin: strings for keys, a dictionary of arrays for logs, replies value by value.
 ///
-/// It reads with the same scanner, so that what differs is everything but the scanning. It looks up a key
-/// twice for each send or commit, and formats records at each poll.
+/// It reads with the same scanner, so that what differs is everything but the scanning. By design, it formats
+/// records at each poll.
 struct NaiveTwinNode: Contestant, ~Copyable {
   private var records: [String: [[UInt8]]] = [:]
   private var committed: [String: Int64] = [:]
@@ -89,15 +89,20 @@ struct NaiveTwinNode: Contestant, ~Copyable {
     emitter.string("\(message.type)_ok")
     switch message.type {
     case "send":
-      records[message.key, default: []].append(message.payload)
+      func append(to log: inout [[UInt8]]) -> Int {
+        log.append(message.payload)
+        return log.count - 1
+      }
+      let offset: Int = append(to: &records[message.key, default: []])
       emitter.name("offset")
-      emitter.integer((records[message.key]?.count ?? 0) - 1)
+      emitter.integer(offset)
     case "poll":
       emitter.name("msgs")
       emitMessages(message.offsets)
     case "commit_offsets":
       for (key, offset) in message.offsets {
-        committed[key] = max(committed[key] ?? offset, offset)
+        func raise(_ current: inout Int64) { current = max(current, offset) }
+        raise(&committed[key, default: offset])
       }
     case "list_committed_offsets":
       emitter.name("offsets")
