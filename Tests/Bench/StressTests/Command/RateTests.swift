@@ -30,6 +30,25 @@ import Testing
     #expect(page.contains("<b>\(Int(rate))</b><span>operations per second"))
   }
 
+  /// No machine makes a round trip between two processes in 200 ns.
+  @Test(arguments: ["even", "random", "bursts"])
+  func everyReportShowsARateThatACountedRunMissed(pacing: String) throws {
+    let folder = try TemporaryFolder()
+    let run = try run(
+      "-w echo --rate 5000000 --count 500 --concurrency 1 --time-limit 600 --pacing \(pacing) "
+        + "--json r.json --report r.html", in: folder.path)
+    #expect(run.status == 0, "\(run)")
+    let json = try String(contentsOfFile: folder.path + "/r.json", encoding: .utf8)
+    let page = try String(contentsOfFile: folder.path + "/r.html", encoding: .utf8)
+    for report in [run.output, json, page] {
+      let text = report.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      let shares = text.matches(of: /of the requested 5,000,000 ops\/s \((\d+) %\)/).map(\.1)
+      #expect(!shares.isEmpty && shares.allSatisfy { Int($0) ?? 100 < 90 }, "\(shares)")
+      #expect(text.contains("could not keep up"))
+    }
+    #expect(json.contains(#""due_and_never_begun":0,"#))
+  }
+
   @Test func theGapAfterTheLastOperationCounts() throws {
     let run = try run("-w echo --rate 2 --time-limit 2 --assert rate<=2")
     #expect(run.status == 0, "\(run)")

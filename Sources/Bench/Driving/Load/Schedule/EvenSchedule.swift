@@ -72,7 +72,7 @@ struct EvenSchedule: Schedule {
   func missedCount(at now: Instant, begunCount: Int) -> Int {
     let dueCount: Double = min(now, time.upperBound).seconds(since: time.lowerBound) * rate
     let count: Int = Int(exactly: dueCount.rounded(.down)) ?? .max
-    return max(min(count, countMax) - begunCount, 0)
+    return max(count - begunCount, 0)
   }
 
   /// Generates and queues the operations that are due, up to the first one whose client is free.

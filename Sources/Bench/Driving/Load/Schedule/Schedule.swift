@@ -13,6 +13,8 @@ protocol Schedule {
   func nextDueTime(for clients: Clients, at now: Instant) -> Instant?
 
   /// How many operations have been due by now, or by the end of the load, and were not begun.
+  ///
+  /// The result follows from the rate alone, so it includes operations beyond `--count`.
   func missedCount(at now: Instant, begunCount: Int) -> Int
 
   /// Removes a fault event that is due from the schedule, and returns it.
