@@ -1,5 +1,6 @@
 import FastJSON
 import MKDriving
+import MKExplaining
 import MKPlatform
 
 /// The parts of a `--json` result that a comparison needs.
@@ -24,7 +25,7 @@ struct ComparedRun {
   private(set) var peakMemory: Double?
   /// The count of each anomaly and each protocol violation, in the order of the file.
   private(set) var findings: [(kind: String, count: Double)] = []
-  /// The figures of each full second of the timeline; its last interval is usually shorter.
+  /// The figures of each full second of the load.
   private(set) var seconds: [[String: Double]] = []
 
   /// - Throws: `BenchFailure` when the file cannot be read, or holds something else.
@@ -90,11 +91,20 @@ struct ComparedRun {
         findings.append((try finding["kind"].string(), try finding["count"].double()))
       }
     }
+    seconds = try Self.fullSecondsOfLoad(in: document)
+  }
+
+  /// Reads the timeline, without the shorter interval at the end of the load and without the recovery.
+  private static func fullSecondsOfLoad(in document: JSONDocument) throws(JSONViewError)
+    -> [[String: Double]]
+  {
+    var intervals: [[String: Double]] = []
     var timeline: JSONViewValues = try document["timeline"].values()
-    while let interval: JSONView = timeline.next() {
-      let figures: [String: Double] = try Self.numbers(in: interval)
-      if figures["seconds"] == 1 { seconds.append(figures) }
-    }
+    while let interval: JSONView = timeline.next() { intervals.append(try numbers(in: interval)) }
+    // Before 1.4.19, the duration ended at the last completion, which can be just before a full second.
+    let duration: Double = (try? document["run"]["seconds"].double()) ?? .infinity
+    let loadCount: Int = max(Quantity.clamped(duration.rounded()), 0)
+    return intervals.prefix(loadCount).filter { $0["seconds"] == 1 }
   }
 
   /// The members of an object that are numbers.

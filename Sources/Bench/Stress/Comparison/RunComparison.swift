@@ -5,6 +5,9 @@ import MKPlatform
 // run's n seconds has a standard error of their standard deviation over √n. A difference below three times
 // the combined standard error is reported as noise. Adjacent seconds are correlated and the machine's load
 // varies, so a small difference may still be chance; many alternating runs are more reliable than two.
+//
+// A single bad second raises the standard error as much as the mean, so this test misses a change of any size
+// that is confined to one second. A large change that fails the test is therefore not called noise.
 
 /// Two results side by side: what changed, by how much, and what is noise.
 struct RunComparison {
@@ -12,6 +15,8 @@ struct RunComparison {
   private static let standardErrorCountMin: Double = 3
   /// Fewer seconds give no estimate of the spread.
   private static let intervalCountMin = 3
+  /// A figure that grew or shrank by more than this factor is never called noise.
+  private static let noiseFactorMax: Double = 1.25
   /// The members of `run` that are not options.
   private static let runFigures: Set = [
     "command", "seconds", "final_phase", "interrupted", "stopped_early",
@@ -60,7 +65,8 @@ struct RunComparison {
     var change = Self.change(from: old, to: new)
     if let inSecond, old != new {
       change += Self.significance(
-        before.seconds.compactMap(inSecond), after.seconds.compactMap(inSecond))
+        before.seconds.compactMap(inSecond), after.seconds.compactMap(inSecond),
+        factor: max(old, new) / min(old, new))
     }
     rows.append(([PrintableText.of(name), text(old), text(new)], change))
   }
@@ -73,11 +79,17 @@ struct RunComparison {
   }
 
   /// A remark if the difference is within the spread of the seconds.
-  static func significance(_ old: [Double], _ new: [Double]) -> String {
+  ///
+  /// - Parameters:
+  ///   - old: the figure in each second of the first run.
+  ///   - new: the figure in each second of the second run.
+  ///   - factor: the larger of the two runs' figures divided by the smaller.
+  static func significance(_ old: [Double], _ new: [Double], factor: Double) -> String {
     guard min(old.count, new.count) >= intervalCountMin else { return ", too short to tell" }
     let standardError = (variance(old) / Double(old.count) + variance(new) / Double(new.count))
       .squareRoot()
-    return abs(mean(old) - mean(new)) > standardErrorCountMin * standardError ? "" : ", noise"
+    if abs(mean(old) - mean(new)) > standardErrorCountMin * standardError { return "" }
+    return factor > noiseFactorMax ? ", too uneven to tell" : ", noise"
   }
 
   private static func mean(_ values: [Double]) -> Double {
@@ -119,9 +131,10 @@ struct RunComparison {
 
   private mutating func appendLatencies() {
     for name in ["p50", "p99", "max"] {
+      // The timeline gives latencies of 0 for a second without operations.
       append(
         name, as: { Quantity.duration(UInt64(clamping: Quantity.clamped($0))) },
-        inSecond: { $0[name] }, value: { $0.latencies[name] })
+        inSecond: { $0["max"] == 0 ? nil : $0[name] }, value: { $0.latencies[name] })
     }
   }
 

@@ -16,8 +16,77 @@ import Testing
   func aDifferenceWithinTheSpreadOfTheSecondsIsNoise(
     old: [Double], new: [Double], significance: String
   ) {
-    #expect(RunComparison.significance(old, new) == significance)
-    #expect(RunComparison.significance(new, old) == significance)
+    #expect(RunComparison.significance(old, new, factor: 1.1) == significance)
+    #expect(RunComparison.significance(new, old, factor: 1.1) == significance)
+  }
+
+  /// One second of a load.
+  private typealias Second = (count: Int, milliseconds: UInt64)
+
+  /// Returns the result of a load, whose timeline continues through a recovery.
+  ///
+  /// - Parameter tail: the milliseconds that the load lasts beyond its full seconds.
+  private func result(_ seconds: [Second], tail: UInt64 = 0, recovery: UInt64 = 0) -> String {
+    var run = SampleRun()
+    var now: Instant = 0
+    for (count, milliseconds) in seconds {
+      for _ in 0..<count {
+        run.figures.record(0, outcome: .ok, nanoseconds: milliseconds * 1_000_000, at: now)
+        run.timeline.record(0, outcome: .ok, nanoseconds: milliseconds * 1_000_000)
+      }
+      now = now + 1_000_000_000
+      _ = run.timeline.advance(to: now)
+    }
+    now = now + tail * 1_000_000
+    run.figures.stoppedAt = now
+    run.timeline.finish(at: now)
+    _ = run.timeline.advance(to: now + recovery * 1_000_000_000)
+    return JSONResult.text(of: run.judgement)
+  }
+
+  /// Returns what follows the percentage in a row of the comparison of two results.
+  private func remark(on name: String, _ old: String, _ new: String) throws -> Substring? {
+    func run(_ result: String) throws -> ComparedRun {
+      let bytes = Array(result.utf8)
+      let document = try JSONDocument(bytes.bytes)
+      return try ComparedRun(document)
+    }
+    return try RunComparison(run(old), run(new)).text("a", "b").split(separator: "\n")
+      .first { $0.hasPrefix(name) }?.firstMatch(of: /%(.*)/)?.1
+  }
+
+  @Test(arguments: [0, 20, 400, 600] as [UInt64])
+  func aRecoveryDoesNotHideAChange(tail: UInt64) throws {
+    let old = result([(100, 10), (101, 10), (99, 10), (100, 10)], tail: tail, recovery: 8)
+    let new = result([(90, 12), (91, 12), (89, 12), (90, 12)], tail: tail, recovery: 8)
+    for name in ["ops/s", "p50"] { #expect(try remark(on: name, old, new) == "") }
+  }
+
+  @Test func secondsWithoutOperationsCountForRatesButNotForLatencies() throws {
+    let idle = [Second](repeating: (0, 0), count: 5)
+    let old = result([(100, 10), (100, 10), (100, 10)] + idle)
+    let new = result([(90, 12), (90, 12), (90, 12)] + idle)
+    #expect(try remark(on: "p50", old, new) == "")
+    #expect(try remark(on: "ops/s", old, new) == ", noise")
+  }
+
+  @Test(arguments: [
+    (101, ", noise"), (125, ", noise"), (126, ", too uneven to tell"),
+    (5000, ", too uneven to tell"),
+  ])
+  func aLargeChangeInOneSecondIsNotNoise(milliseconds: Int, text: String) throws {
+    let steady = [Second](repeating: (100, 100), count: 3)
+    let (old, new) = (result(steady + [(100, 100)]), result(steady + [(100, UInt64(milliseconds))]))
+    #expect(try remark(on: "max", old, new) == text[...])
+    #expect(try remark(on: "max", new, old) == text[...])
+  }
+
+  /// The duration of earlier releases ends at the last completion.
+  @Test func aResultThatEndsJustBeforeItsThirdSecondIsLongEnough() throws {
+    let old = result([(100, 10), (104, 10), (96, 10)])
+    let earlier = old.replacing(/"seconds":3(\.0)?,/, with: #""seconds":2.99,"#)
+    let new = result([(101, 10), (104, 10), (97, 10)])
+    #expect(try earlier != old && remark(on: "ops/s", earlier, new) == ", noise")
   }
 
   /// Another program may have reformatted a result.
