@@ -166,7 +166,11 @@ extension Chart {
     let power = pow(10, floor(log10(raw)))
     let step = ([1, 2, 5, 10].first { $0 * power >= raw } ?? 10) * power
     let count = max(Int((highest / step).rounded(.up)), 1)
-    return (0...count).map { Tick(value: Double($0) * step, label: label(Double($0) * step)) }
+    return (0...count).map { index in
+      // Dividing 3 by 5 gives 0.6, whereas multiplying it by 0.2 gives 0.6000000000000001.
+      let value: Double = step < 1 ? Double(index) / (1 / step).rounded() : Double(index) * step
+      return Tick(value: value, label: label(value))
+    }
   }
 
   /// The powers of ten that enclose a range of values above zero, with 2 and 5 times each where

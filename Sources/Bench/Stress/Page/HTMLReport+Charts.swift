@@ -48,16 +48,13 @@ extension HTMLReport {
   }
 
   private var timeTicks: [Chart.Tick] {
-    Chart.linearTicks(to: times.end) {
-      Quantity.fixed($0, digits: $0 == $0.rounded() ? 0 : 1) + " s"
-    }
-    .filter { $0.value <= times.end }
+    Chart.linearTicks(to: times.end) { $0.exactText + " s" }.filter { $0.value <= times.end }
   }
 
   private var throughput: String {
     let (starts, end) = times
     let rates = result.timeline.map { Double($0.operationCount) / $0.seconds }
-    let ticks = Chart.linearTicks(to: rates.max() ?? 1) { Quantity.grouped(Quantity.clamped($0)) }
+    let ticks = Chart.linearTicks(to: max(rates.max() ?? 0, 1), label: Quantity.rate)
     let chart = Chart(
       scale: .linear, xEnd: end, xTicks: timeTicks, yTicks: ticks, bands: bands,
       description: "Operations per second over time, by kind")

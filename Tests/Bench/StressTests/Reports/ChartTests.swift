@@ -1,4 +1,5 @@
 import Foundation
+import MKPlatform
 import Testing
 
 @testable import MKDriving
@@ -14,6 +15,42 @@ import Testing
     #expect(ticks[0].value == 0 && last >= highest)
     #expect((2...11).contains(ticks.count))
     #expect(abs(last - end) < end / 1e6)
+  }
+
+  /// Returns the labels of the rates and of the times in the throughput chart of a load.
+  private func labels(count: Int, milliseconds: UInt64) throws -> (rates: String, times: String) {
+    var run = SampleRun()
+    let end = milliseconds * 1_000_000
+    for index in 0..<UInt64(count) {
+      let now = Instant(nanoseconds: index * end / UInt64(count))
+      _ = run.timeline.advance(to: now)
+      run.figures.record(0, outcome: .ok, nanoseconds: 1000, at: now)
+      run.timeline.record(0, outcome: .ok, nanoseconds: 1000)
+    }
+    run.timeline.finish(at: Instant(nanoseconds: end))
+    let chart = try #require(
+      HTMLReport(judgement: run.judgement).charts.split(separator: "</svg>").first)
+    let all = chart.matches(of: /class="tick"[^>]*>([^<]*)/).map(\.1)
+    return (
+      all.filter { !$0.hasSuffix(" s") }.joined(separator: " "),
+      all.filter { $0.hasSuffix(" s") }.map { $0.dropLast(2) }.joined(separator: " ")
+    )
+  }
+
+  @Test(
+    arguments: [
+      (2, 2000, "0 0.2 0.4 0.6 0.8 1", "0 0.5 1 1.5 2"),
+      (4, 2000, "0 0.5 1 1.5 2", "0 0.5 1 1.5 2"),
+      (0, 1000, "0 0.2 0.4 0.6 0.8 1", "0 0.2 0.4 0.6 0.8 1"),
+      (900, 50, "0 5,000 10,000 15,000 20,000", "0 0.01 0.02 0.03 0.04 0.05"),
+      (70, 200, "0 100 200 300 400", "0 0.05 0.1 0.15 0.2"),
+      (1, 2, "0 100 200 300 400 500", "0 0.0005 0.001 0.0015 0.002"),
+      (1000, 10_000, "0 20 40 60 80 100", "0 2 4 6 8 10"),
+    ] as [(Int, UInt64, String, String)])
+  func labelsAreDistinctAndExact(count: Int, milliseconds: UInt64, rates: String, times: String)
+    throws
+  {
+    #expect(try labels(count: count, milliseconds: milliseconds) == (rates, times))
   }
 
   @Test func anEmptyAxisHasTwoTicks() {
