@@ -82,16 +82,25 @@ package struct Explainer {
       direction: location.direction, text: "", note: evidence.note)
     line.node = Int(operation.node)
     let isRequest = location.direction == .request
-    let exchange = history.operations.exchanges(of: operation).dropFirst(location.exchange).first
+    let exchanges: [Exchange] = history.operations.exchanges(of: operation)
+    let exchange = exchanges.dropFirst(location.exchange).first
     guard let position = isRequest ? exchange?.request : exchange?.reply,
       let lines = isRequest ? requests : replies, let bytes = lines.line(at: position)
     else {
       line.text = "(not recorded) \(history.reconstructLine(location, of: evidence.operation))"
+      // The history's time can be rounded down, but the line must follow the recorded ones that led to it.
+      line.time = exchanges.prefix(location.exchange + 1).flatMap(recordedTimes)
+        .reduce(line.time, max)
       return line
     }
     line.time = lines.time(at: position) ?? line.time
     line.show(bytes, around: location.find(in: bytes))
     if isRequest { line.subject = Subject(at: location, in: bytes) }
     return line
+  }
+
+  /// The times of a request and its reply, as far as they were recorded with the lines.
+  private func recordedTimes(of exchange: Exchange) -> [Int64] {
+    [requests?.time(at: exchange.request), replies?.time(at: exchange.reply)].compactMap(\.self)
   }
 }

@@ -55,7 +55,8 @@ package struct HistoryIndex {
 
   /// Whether the run may have had more operations than these.
   var isPartial: Bool { isFromLog || openCount > 0 || defects.isLastLineTruncated }
-  private var isFromLog: Bool = false
+  /// Whether the operations come from `jepsen.log`, whose times are whole milliseconds.
+  package private(set) var isFromLog: Bool = false
 
   /// Reads a history; the index is empty if there is none.
   ///

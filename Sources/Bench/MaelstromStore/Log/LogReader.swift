@@ -16,6 +16,8 @@ struct LogReader {
   static let operationPrefix: String = "jepsen.util: "
   /// The start of the message of a record that reports a client's exception.
   private static let crashPrefix: String = "jepsen.generator.interpreter: Process "
+  /// The start of the message of the record that precedes kafka's final polls.
+  private static let finalPollsPrefix: String = "jepsen.tests.kafka: Polling up to offsets"
 
   /// A line of the history, and the bytes to which its ranges refer.
   typealias Entry = (line: HistoryLine, bytes: [UInt8])
@@ -24,9 +26,14 @@ struct LogReader {
   private var startMilliseconds: Int64?
   /// The invocation of each process that has an open operation.
   private var invocations: [Int32: Entry] = [:]
+  /// Whether kafka's final polls have begun.
+  ///
+  /// From then on, every assign seeks to the beginning, which its own record does not show.
+  private var haveFinalPollsBegun: Bool = false
 
   /// Returns the line of the history for a record, or `nil` if the record is something else.
   mutating func entry(for record: LogRecord) -> Entry? {
+    if record.message.starts(with: Self.finalPollsPrefix.utf8) { haveFinalPollsBegun = true }
     guard let line: HistoryLine = operation(in: record) else { return completion(forCrash: record) }
     if let process: Int32 = line.process {
       invocations[process] = line.outcome == nil ? (line, record.bytes) : nil
@@ -51,7 +58,8 @@ struct LogReader {
     else { return nil }
     return HistoryLine(
       outcome: outcome, process: process, name: name, time: historyTime(ofMilliseconds: time),
-      value: fields[3].indices, error: fields.count > 4 ? fields[4].indices : nil)
+      value: fields[3].indices, error: fields.count > 4 ? fields[4].indices : nil,
+      seeksToBeginning: haveFinalPollsBegun && name == .assign)
   }
 
   /// Returns the completion that Jepsen puts into the history for an exception.

@@ -6,8 +6,9 @@ enum LogText {
       + info("maelstrom.db: Setting up n0")
   }
 
-  static func info(_ message: String, second: Int = 10) -> String {
-    "2026-12-22 14:07:\(second),000{GMT}\tINFO\t[jepsen test runner] \(message)\n"
+  static func info(_ message: String, second: Int = 10, millisecond: Int = 0) -> String {
+    let fraction = String(1000 + millisecond).dropFirst()
+    return "2026-12-22 14:07:\(second),\(fraction){GMT}\tINFO\t[jepsen test runner] \(message)\n"
   }
 
   static func operation(_ fields: String...) -> String {

@@ -23,6 +23,8 @@ struct StoreWriter {
   private let folder: TemporaryFolder
   private let concurrency: Int
   var history: [String] = []
+  /// The clients' lines of the history as records of `jepsen.log`.
+  private(set) var logRecords = ""
   private var journals: [FressianWriter]
   private var time: Int64 = 1_000_000
   private var eventCount = 0
@@ -40,6 +42,14 @@ struct StoreWriter {
 
   /// Advances the clock.
   mutating func wait(seconds: Int64) { time += seconds * 1_000_000_000 }
+  mutating func wait(microseconds: Int64) { time += microseconds * 1000 }
+
+  /// Appends a record to `logRecords`, whose clock has whole milliseconds.
+  mutating func log(_ message: String) {
+    let milliseconds = Int(time / 1_000_000)
+    logRecords += LogText.info(
+      message, second: 10 + milliseconds / 1000, millisecond: milliseconds % 1000)
+  }
 
   /// Appends an operation that ends before the next begins.
   mutating func append(_ operation: Operation) {
@@ -116,6 +126,8 @@ struct StoreWriter {
       "{:index \(history.count), :time \(time), :type :\(type), :process \(operation.process), "
         + ":f :\(operation.name), :value \(value)\(error.map { ", :error \($0)" } ?? "")"
         + "\(operation.options)}")
+    let fields = ["\(operation.process)", ":\(type)", ":\(operation.name)", value, error]
+    log("jepsen.util: " + fields.compactMap(\.self).joined(separator: "\t"))
   }
 
   private mutating func message(
@@ -137,6 +149,9 @@ struct StoreWriter {
   mutating func truncateNodeJournal(byteCount: Int) {
     journals[concurrency].bytes.removeLast(byteCount)
   }
+
+  /// Truncates the journal file of the first worker.
+  mutating func truncateWorkerJournal(byteCount: Int) { journals[0].bytes.removeLast(byteCount) }
 
   /// Overwrites a byte in the nodes' journal file.
   mutating func corruptNodeJournal(at position: Int) {
