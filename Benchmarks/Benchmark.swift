@@ -62,13 +62,14 @@ class Benchmark: XCTestCase {
   /// scripts/bench turns the line into a heading and a row for each contender.
   private func report(_ job: Job, _ samples: [[Sample]]) {
     let ours: [Sample] = samples[0]
+    let expected: [Int] = ours.map { job.checksum ?? $0.checksum }
     var columns: [String] = [job.name, "items \(job.itemCount)"]
     if let byteCount = job.byteCount {
       columns.append("\(Self.format(Double(byteCount) * 1_000 / Self.median(ours))) MB/s")
     }
     for (index, theirs) in samples.enumerated() {
       let name: String = job.contenders[index].name
-      XCTAssertEqual(theirs.map(\.checksum), ours.map(\.checksum), "\(job.name): \(name)")
+      XCTAssertEqual(theirs.map(\.checksum), expected, "\(job.name): \(name)")
       columns.append("\(name) \(Self.format(Self.median(theirs) / Double(job.itemCount))) ns")
       guard index > 0 else { continue }
       let ratios: [String] = zip(ours, theirs)

@@ -7,13 +7,21 @@ struct Job {
   let itemCount: Int
   /// The number of bytes that are read or written, if the table should give a throughput.
   let byteCount: Int?
+  /// The checksum of the right result, if it is known in advance.
+  ///
+  /// A job with one contender needs this or an assertion of its own, because there is nothing to compare it with.
+  let checksum: Int?
   /// This package's implementation, followed by those that are compared with it.
   let contenders: [Contender]
 
-  init(_ name: String, itemCount: Int, byteCount: Int? = nil, _ contenders: [Contender]) {
+  init(
+    _ name: String, itemCount: Int, byteCount: Int? = nil, checksum: Int? = nil,
+    _ contenders: [Contender]
+  ) {
     self.name = name
     self.itemCount = itemCount
     self.byteCount = byteCount
+    self.checksum = checksum
     self.contenders = contenders
   }
 }
@@ -36,7 +44,9 @@ extension Contender {
   }
 }
 
-/// The time of one run, and a checksum that shows that the work was done.
+/// The time of one run, and a checksum of its result.
+///
+/// If the checksum does not depend on the result, the benchmark asserts that result outside the timed part.
 struct Sample {
   let nanoseconds: Int
   let checksum: Int

@@ -5,7 +5,8 @@ import XCTest
 /// Emitting: the node's shortest reply, in three ways, and arrays of integers, doubles and strings.
 ///
 /// JSONSerialization and JSONEncoder are told not to escape slashes; the order of their members and
-/// their forms of doubles are their own, so that the checksum of doubles counts elements.
+/// their forms of doubles are their own. So the checksum of doubles only counts elements, and each array is
+/// read back before it is timed.
 ///
 /// FastJSON writes into a reused buffer, by design, and a run copies the constant parts of the reply as literals.
 /// Foundation needs each reply as a dictionary or a struct, and allocates each result.
@@ -104,7 +105,7 @@ final class EmitterBenchmarks: FastJSONBenchmark {
     try compareArrays("strings of a kilobyte", values, countsBytes: true) { $0.string($1) }
   }
 
-  private func compareArrays<Value: Encodable>(
+  private func compareArrays<Value: Codable & Equatable>(
     _ job: String, _ values: [Value], countsBytes: Bool,
     _ emit: @escaping (inout JSONEmitter, Value) -> Void
   ) throws {
@@ -118,18 +119,22 @@ final class EmitterBenchmarks: FastJSONBenchmark {
       emitter.endArray()
       return emitter.count
     }
+    let serialize = {
+      try JSONSerialization.data(withJSONObject: values, options: .withoutEscapingSlashes)
+    }
+    let encode = { try encoder.encode(values) }
+    let byteCount = emitArray()
+    for text in [emitter.bytes.withUnsafeBytes { Data($0) }, try serialize(), try encode()] {
+      XCTAssertTrue(try JSONDecoder().decode([Value].self, from: text) == values, job)
+    }
     func checksum(_ byteCount: Int) -> Int { countsBytes ? byteCount : values.count }
     try measure(
       Job(
-        "emit  \(job)", itemCount: values.count, byteCount: emitArray(),
+        "emit  \(job)", itemCount: values.count, byteCount: byteCount,
         [
           Contender("FastJSON") { checksum(emitArray()) },
-          Contender("JSONSerialization") {
-            let options = JSONSerialization.WritingOptions.withoutEscapingSlashes
-            return checksum(
-              try JSONSerialization.data(withJSONObject: values, options: options).count)
-          },
-          Contender("JSONEncoder") { checksum(try encoder.encode(values).count) },
+          Contender("JSONSerialization") { checksum(try serialize().count) },
+          Contender("JSONEncoder") { checksum(try encode().count) },
         ]))
   }
 }

@@ -5,6 +5,9 @@ import Foundation
 ///
 /// Foundation has no call that only validates. JSONSerialization builds all values. JSONDecoder builds an index
 /// of the text, and checks strings and numbers in full only when they are decoded.
+///
+/// The only possible result of skipping is a thrown error, which fails the benchmark. Foundation's checksum is the
+/// length of the text, which the scanner must have reached.
 final class SkipBenchmarks: FastJSONBenchmark {
   func testDocuments() throws {
     let documents = BenchmarkText.documents(

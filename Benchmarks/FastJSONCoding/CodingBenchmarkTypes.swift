@@ -2,13 +2,13 @@
 // leave everything to the compiler.
 
 /// A request of Maelstrom's kafka workload: half of them sends, half polls.
-struct KafkaRequest: Codable {
+struct KafkaRequest: Codable, Equatable {
   let id: Int
   let src: String
   let dest: String
   let body: Body
 
-  struct Body: Codable {
+  struct Body: Codable, Equatable {
     let type: String
     let msgID: Int
     let key: String?
@@ -27,7 +27,7 @@ struct KafkaRequest: Codable {
 }
 
 /// A status of a social network, with all the members that `BenchmarkText.statuses` gives it.
-struct Status: Codable {
+struct Status: Codable, Equatable {
   let createdAt: String
   let id: Int
   let idString: String
@@ -41,7 +41,7 @@ struct Status: Codable {
   let favorited: Bool
   let lang: String
 
-  struct User: Codable {
+  struct User: Codable, Equatable {
     let id: Int
     let name: String
     let followersCount: Int
@@ -56,7 +56,7 @@ struct Status: Codable {
     }
   }
 
-  struct Entities: Codable {
+  struct Entities: Codable, Equatable {
     let hashtags: [String]
     let urls: [String]
     let userMentions: [Mention]
@@ -67,7 +67,7 @@ struct Status: Codable {
     }
   }
 
-  struct Mention: Codable {
+  struct Mention: Codable, Equatable {
     let indices: [Int]
   }
 

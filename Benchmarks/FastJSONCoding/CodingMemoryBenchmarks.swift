@@ -7,7 +7,7 @@
   ///
   ///     scripts/bench CodingMemory
   final class CodingMemoryBenchmarks: FastJSONBenchmark {
-    private struct Wrapper: Codable {
+    private struct Wrapper: Codable, Equatable {
       var value = 1
 
       init() {}
@@ -15,7 +15,7 @@
       func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
     }
 
-    private struct Row: Codable {
+    private struct Row: Codable, Equatable {
       var (a, b, c, d) = (Wrapper(), Wrapper(), Wrapper(), Wrapper())
     }
 
@@ -23,9 +23,13 @@
     private struct Retrying: Decodable {
       private enum Keys: CodingKey { case child }
 
+      var callCount = 1
+
       init(from decoder: any Decoder) throws {
         let object = try decoder.container(keyedBy: Keys.self)
-        for _ in 0..<2 { _ = try object.decodeIfPresent(Retrying.self, forKey: .child) }
+        for _ in 0..<2 {
+          callCount += try object.decodeIfPresent(Retrying.self, forKey: .child)?.callCount ?? 0
+        }
       }
     }
 
@@ -36,36 +40,51 @@
       let nested =
         String(repeating: #"{"child":"#, count: depth) + "{}" + String(repeating: "}", count: depth)
       try compare("decode \(depth) levels with retries") { decoder, _ in
-        _ = try decoder.decode(Retrying.self, from: Data(nested.utf8))
+        try decoder.decode(Retrying.self, from: Data(nested.utf8))
+      } isRight: {
+        $0.callCount == (2 << depth) - 1
       }
       try compare("decode \(rows.count) rows") { decoder, _ in
-        XCTAssertEqual(try decoder.decode([Row].self, from: text).count, rows.count)
+        try decoder.decode([Row].self, from: text)
+      } isRight: {
+        $0 == rows
       }
       for formatting in [[], JSONEncoder.OutputFormatting.sortedKeys] {
         try compare("encode \(rows.count) rows\(formatting.isEmpty ? "" : ", sorted")") {
           _, encoder in
           encoder.outputFormatting = formatting
-          XCTAssertEqual(try encoder.encode(rows).count, text.count)
+          return try encoder.encode(rows)
+        } isRight: {
+          try $0.count == text.count && JSONDecoder().decode([Row].self, from: $0) == rows
         }
       }
     }
 
-    private func compare(_ name: String, _ work: (JSONDecoder, JSONEncoder) throws -> Void) throws {
-      let ours = try Self.growth { try work(FastFoundationDecoder(), FastFoundationEncoder()) }
-      let theirs = try Self.growth { try work(JSONDecoder(), JSONEncoder()) }
+    /// Measures the work with each pair of coders, and checks its result after the measurement.
+    private func compare<Result>(
+      _ name: String, _ work: (JSONDecoder, JSONEncoder) throws -> Result,
+      isRight: (Result) throws -> Bool
+    ) throws {
+      func checkedGrowth(_ decoder: JSONDecoder, _ encoder: JSONEncoder) throws -> Int {
+        let (growth, result) = try Self.growth { try work(decoder, encoder) }
+        XCTAssertTrue(try isRight(result), name)
+        return growth
+      }
+      let ours = try checkedGrowth(FastFoundationDecoder(), FastFoundationEncoder())
+      let theirs = try checkedGrowth(JSONDecoder(), JSONEncoder())
       print("peak memory", name, "drop-in \(ours) MiB", "Foundation \(theirs) MiB", separator: "  ")
     }
 
-    /// Returns the peak of the resident memory during `work`, less that before it, in MiB.
-    private static func growth(during work: () throws -> Void) throws -> Int {
+    /// Returns the peak of the resident memory during `work`, less that before it, in MiB, and the work's result.
+    private static func growth<Result>(during work: () throws -> Result) throws -> (Int, Result) {
       // Free memory is returned to the system first, since `work` would reuse it unnoticed.
       Benchmark.trimHeap()
       // This resets the peak; see proc_pid_clear_refs(5).
       try XCTUnwrap(FileHandle(forWritingAtPath: "/proc/self/clear_refs")).write(
         contentsOf: Data("5".utf8))
       let before = try peakKiB()
-      try work()
-      return try (peakKiB() - before) / 1_024
+      let result = try work()
+      return (try (peakKiB() - before) / 1_024, result)
     }
 
     private static func peakKiB() throws -> Int {

@@ -4,9 +4,11 @@ import XCTest
 
 /// The drop-in coders beside Foundation's, both with `Data` and with the same options.
 ///
+/// The checksums are counts and lengths, so the values themselves are compared before anything is timed.
+///
 ///     scripts/bench DropIn
 final class DropInCodingBenchmarks: FastJSONBenchmark {
-  private struct Order: Codable {
+  private struct Order: Codable, Equatable {
     let id: UUID
     let placed: Date
     let page: URL
@@ -16,17 +18,17 @@ final class DropInCodingBenchmarks: FastJSONBenchmark {
   }
 
   /// Two members of a status.
-  private struct Headline: Codable {
+  private struct Headline: Codable, Equatable {
     let id: Int
     let lang: String
   }
 
-  private struct Request: Codable {
+  private struct Request: Codable, Equatable {
     let src: String
     let dest: String
     let body: Body
 
-    struct Body: Codable {
+    struct Body: Codable, Equatable {
       let type: String
       let msgId: Int
     }
@@ -91,12 +93,8 @@ final class DropInCodingBenchmarks: FastJSONBenchmark {
   }
 
   func testUntypedStatuses() throws {
-    let text = Self.statuses[0]
-    try measure(
-      job("decode  statuses, untyped", itemCount: 1, byteCount: text.count) { decoder, _ in
-        _ = try decoder.decode(UntypedValue.self, from: text)
-        return text.count
-      })
+    let work = GrowthCase.decode(UntypedValue.self, from: Self.statuses[0])
+    try measure(job("decode  statuses, untyped", itemCount: 1, work))
   }
 
   /// Each case at two sizes; the time for an item must not grow with the size.
@@ -104,27 +102,27 @@ final class DropInCodingBenchmarks: FastJSONBenchmark {
     var jobs: [Job] = []
     for growth in GrowthCase.all {
       for size in Self.isFull ? [growth.size, 10 * growth.size] : [growth.size / 100] {
-        let work = growth.job(size)
-        let byteCount = try work(FastFoundationDecoder(), FastFoundationEncoder())
-        jobs.append(job(growth.name, itemCount: size, byteCount: byteCount, work))
+        jobs.append(try job(growth.name, itemCount: size, growth.job(size)))
       }
     }
     try measure(jobs)
   }
 
-  private func job(
-    _ name: String, itemCount: Int, byteCount: Int, _ work: @escaping GrowthCase.Job
-  ) -> Job {
-    Job(
-      name, itemCount: itemCount, byteCount: byteCount,
+  private func job(_ name: String, itemCount: Int, _ work: @escaping GrowthCase.Job) throws -> Job {
+    let ours = { try work(FastFoundationDecoder(), FastFoundationEncoder()) }
+    let theirs = { try work(JSONDecoder(), JSONEncoder()) }
+    let output = try ours()
+    XCTAssertTrue(try output.value() == theirs().value(), name)
+    return Job(
+      name, itemCount: itemCount, byteCount: output.byteCount,
       [
-        Contender("drop-in") { try work(FastFoundationDecoder(), FastFoundationEncoder()) },
-        Contender("Foundation") { try work(JSONDecoder(), JSONEncoder()) },
+        Contender("drop-in") { try ours().byteCount },
+        Contender("Foundation") { try theirs().byteCount },
       ])
   }
 
   /// Encodes the values of the texts, and decodes the texts.
-  private func compare<Value: Codable>(
+  private func compare<Value: Codable & Equatable>(
     _ name: String, _ type: Value.Type, _ texts: [Data],
     configure: (JSONDecoder, JSONEncoder) -> Void = { _, _ in }
   ) throws {
@@ -132,13 +130,17 @@ final class DropInCodingBenchmarks: FastJSONBenchmark {
     let (theirDecoder, theirEncoder) = (JSONDecoder(), JSONEncoder())
     configure(decoder, encoder)
     configure(theirDecoder, theirEncoder)
-    let values = try texts.map { try decoder.decode(type, from: $0) }
-    let byteCount = try values.reduce(0) { try $0 + encoder.encode($1).count }
-    let theirValues = try texts.map { try theirDecoder.decode(type, from: $0) }
-    XCTAssertEqual(try encoder.encode(values).count, try encoder.encode(theirValues).count)
+    func decode(_ texts: [Data], by decoder: JSONDecoder) throws -> [Value] {
+      try texts.map { try decoder.decode(type, from: $0) }
+    }
+    let values = try decode(texts, by: decoder)
+    let encoded = try values.map { try encoder.encode($0) }
+    let byteCount = encoded.reduce(0) { $0 + $1.count }
+    XCTAssertTrue(try decode(texts, by: theirDecoder) == values, "decode  \(name)")
+    XCTAssertTrue(try decode(encoded, by: theirDecoder) == values, "encode  \(name)")
 
     func decoding(_ name: String, _ decoder: JSONDecoder) -> Contender {
-      Contender(name) { try texts.map { try decoder.decode(type, from: $0) }.count }
+      Contender(name) { try decode(texts, by: decoder).count }
     }
     func encoding(_ name: String, _ encoder: JSONEncoder) -> Contender {
       Contender(name) { try values.reduce(0) { try $0 + encoder.encode($1).count } }

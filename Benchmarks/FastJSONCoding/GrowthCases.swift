@@ -1,7 +1,7 @@
 import Foundation
 
 /// A value of any kind, found by trying each kind in turn, as packages like AnyCodable do.
-enum UntypedValue: Decodable {
+enum UntypedValue: Decodable, Hashable {
   case null
   case boolean(Bool)
   case integer(Int)
@@ -32,8 +32,16 @@ enum UntypedValue: Decodable {
 
 /// Input or a sequence of calls that typed models do not exercise, at any size.
 struct GrowthCase {
-  /// Codes the input once, and returns the length of the text.
-  typealias Job = (JSONDecoder, JSONEncoder) throws -> Int
+  /// Codes the input once.
+  typealias Job = (JSONDecoder, JSONEncoder) throws -> Output
+
+  /// The result of a job.
+  struct Output {
+    /// The length of the text.
+    let byteCount: Int
+    /// Returns the value that was decoded, or reads the one that was encoded; the timed part does not call it.
+    let value: () throws -> AnyHashable
+  }
 
   let name: String
   /// The smaller of the two sizes that are measured.
@@ -55,7 +63,7 @@ struct GrowthCase {
     func encode(to encoder: any Encoder) throws { try run(encoder) }
   }
 
-  private struct AllMembers: Decodable {
+  private struct AllMembers: Decodable, Hashable {
     var sum = 0
 
     init(from decoder: any Decoder) throws {
@@ -65,7 +73,7 @@ struct GrowthCase {
   }
 
   /// A row with optional members whose names are not ASCII.
-  private struct Person: Decodable {
+  private struct Person: Decodable, Hashable {
     private static let keys = ["имя", "фамилия", "город", "улица", "телефон", "почта"].map {
       Key($0)
     }
@@ -77,23 +85,30 @@ struct GrowthCase {
     }
   }
 
-  private static func decoding<Value: Decodable>(
+  /// Returns the job of decoding a text.
+  static func decode<Value: Decodable & Hashable>(_ type: Value.Type, from data: Data) -> Job {
+    { decoder, _ in
+      let value = try decoder.decode(type, from: data)
+      return Output(byteCount: data.count) { value }
+    }
+  }
+
+  private static func decoding<Value: Decodable & Hashable>(
     _ name: String, _ type: Value.Type, size: Int = 10_000, _ text: @escaping (Int) -> String
   ) -> GrowthCase {
-    GrowthCase(name: "decode " + name, size: size) { size in
-      let data = Data(text(size).utf8)
-      return { decoder, _ in
-        _ = try decoder.decode(type, from: data)
-        return data.count
-      }
-    }
+    GrowthCase(name: "decode " + name, size: size) { decode(type, from: Data(text($0).utf8)) }
   }
 
   private static func encoding(
     _ name: String, size: Int = 5_000, _ calls: @escaping (Int, any Encoder) throws -> Void
   ) -> GrowthCase {
     GrowthCase(name: "encode " + name, size: size) { size in
-      { _, encoder in try encoder.encode(Calls { try calls(size, $0) }).count }
+      { _, encoder in
+        let text = try encoder.encode(Calls { try calls(size, $0) })
+        return Output(byteCount: text.count) {
+          try JSONDecoder().decode(UntypedValue.self, from: text)
+        }
+      }
     }
   }
 

@@ -1,4 +1,5 @@
 import Foundation
+import MKPlatform
 import XCTest
 
 @testable import LogStore
@@ -31,6 +32,57 @@ final class JournalBenchmarks: LogStoreBenchmark {
     }
   }
 
+  /// Writes a journal in batches of 500 records, and returns the bytes of all batches.
+  @discardableResult
+  private static func writeJournal(in path: String, recordCount: Int, keys: [[UInt8]]) throws -> Int
+  {
+    var found = LogTable(seed: 1)
+    let journal = try Journal.open(
+      in: path, owner: "n0", options: Journal.Options(syncPolicy: .never), replayingInto: &found)
+    var batch = JournalBatch()
+    var byteCount = 0
+    for first in stride(from: 0, to: recordCount, by: 500) {
+      fill(&batch, 500, from: first, keys: keys)
+      byteCount += batch.byteCount
+      try journal.append(&batch)
+    }
+    try journal.close()
+    return byteCount
+  }
+
+  /// Counts the records of a journal, and refuses any entry but the one that `fill` adds next.
+  private struct FilledRecords: JournalVisitor {
+    let keys: [[UInt8]]
+    var count = 0
+
+    mutating func takeRecord(_ bytes: RawSpan, of key: RawSpan, at offset: Offset) -> Bool {
+      let (expectedKey, expectedBytes) = (keys[count % keys.count], JournalBenchmarks.payload)
+      defer { count += 1 }
+      return key.isEqual(to: expectedKey.span.bytes) && bytes.isEqual(to: expectedBytes.span.bytes)
+        && offset.rawValue == count / keys.count
+    }
+
+    mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool { false }
+    mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool { false }
+  }
+
+  private static func assertJournal(in path: String, hasRecords count: Int, keys: [[UInt8]]) throws
+  {
+    var records = FilledRecords(keys: keys)
+    try Journal.open(in: path, owner: "n0", replayingInto: &records).close()
+    XCTAssertEqual(records.count, count)
+  }
+
+  /// Computes CRC-32C bit by bit.
+  private static func naiveChecksum(_ bytes: [UInt8]) -> Int {
+    var remainder = UInt32.max
+    for byte in bytes {
+      remainder ^= UInt32(byte)
+      for _ in 0..<8 { remainder = remainder >> 1 ^ (remainder & 1 == 1 ? 0x82F6_3B78 : 0) }
+    }
+    return Int(~remainder)
+  }
+
   func testChecksum() throws {
     let jobs: [Job] = Self.sizes(64, 1_000, 64 << 10, 1 << 20).map { byteCount in
       let bytes = (0..<byteCount).map { UInt8(truncatingIfNeeded: $0 &* 131) }
@@ -40,14 +92,20 @@ final class JournalBenchmarks: LogStoreBenchmark {
       }
       return Job(
         "checksum  \(byteCount) bytes", itemCount: rounds, byteCount: rounds * byteCount,
-        [checksums])
+        checksum: rounds * Self.naiveChecksum(bytes), [checksums])
     }
     try measure(jobs)
   }
 
+  /// The checksum is the size of the batches, which must be that of batches that were written and read back.
   func testFillingABatch() throws {
     let keys = Self.keys(10)
     let count = Self.isFull ? 1_000_000 : 1_000
+    let byteCount: Int = try Self.withDirectory { path in
+      let byteCount = try Self.writeJournal(in: path, recordCount: count, keys: keys)
+      try Self.assertJournal(in: path, hasRecords: count, keys: keys)
+      return byteCount
+    }
     let filling: Contender = Contender("Journal") {
       var batch = JournalBatch()
       var sum = 0
@@ -58,14 +116,15 @@ final class JournalBenchmarks: LogStoreBenchmark {
       }
       return sum
     }
-    try measure(Job("fill  500 records a batch", itemCount: count, [filling]))
+    try measure(Job("fill  500 records a batch", itemCount: count, checksum: byteCount, [filling]))
   }
 
   /// Batches of several sizes, without syncs and with one each, beside as many bytes written and
   /// synced with bare system calls.
   ///
   /// An item is a batch. The bare calls show what the disk alone costs: they write one prepared batch again and
-  /// again, whereas the journal's time includes filling each batch and computing its checksum.
+  /// again, whereas the journal's time includes filling each batch and computing its checksum. The files are checked
+  /// after the timed part.
   func testAppends() throws {
     let keys = Self.keys(10)
     var jobs: [Job] = []
@@ -88,6 +147,7 @@ final class JournalBenchmarks: LogStoreBenchmark {
               return batchCount
             }
             try journal.close()
+            try Self.assertJournal(in: path, hasRecords: batchCount * recordCount, keys: keys)
             return sample
           }
         }
@@ -99,7 +159,7 @@ final class JournalBenchmarks: LogStoreBenchmark {
             let files = SystemFiles()
             let file = try files.open(path + "/bare", .creating)
             defer { files.close(file) }
-            return try Sample(.wall) {
+            let sample: Sample = try Sample(.wall) {
               for number in 0..<batchCount {
                 let bytes = batch.block.bytes(from: 0, to: byteCount)
                 _ = try files.write(bytes, to: file, at: number * byteCount)
@@ -107,6 +167,9 @@ final class JournalBenchmarks: LogStoreBenchmark {
               }
               return batchCount
             }
+            let size = try FileManager.default.attributesOfItem(atPath: path + "/bare")[.size]
+            XCTAssertEqual((size as? NSNumber)?.intValue, batchCount * byteCount)
+            return sample
           }
         }
         jobs.append(
@@ -126,19 +189,8 @@ final class JournalBenchmarks: LogStoreBenchmark {
   /// Recovers ten million records into a table, and reads them without a table.
   private func measureRecovery(keyCount: Int) throws {
     let recordCount = Self.isFull ? 10_000_000 : 1_000
-    let batchRecordCount = 500
-    let keys = Self.keys(keyCount)
     try Self.withDirectory { path in
-      var found = LogTable(seed: 1)
-      let journal = try Journal.open(
-        in: path, owner: "n0", options: Journal.Options(syncPolicy: .never), replayingInto: &found)
-      var batch = JournalBatch()
-      for first in stride(from: 0, to: recordCount, by: batchRecordCount) {
-        Self.fill(&batch, batchRecordCount, from: first, keys: keys)
-        try journal.append(&batch)
-      }
-      try journal.close()
-
+      try Self.writeJournal(in: path, recordCount: recordCount, keys: Self.keys(keyCount))
       let recovering: Contender = .sampling("recovery") {
         var table = LogTable(seed: 1)
         let sample: Sample = try Sample(.wall) {

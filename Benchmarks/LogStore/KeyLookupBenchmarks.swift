@@ -32,7 +32,12 @@ final class KeyLookupBenchmarks: LogStoreBenchmark {
 
   func lookups(_ shape: String, keys: [[UInt8]], asked: [[UInt8]]? = nil) -> Job {
     let asked = asked ?? keys
-    let (boxed, _) = LogTable.withLogs(keys)
+    let (boxed, logs) = LogTable.withLogs(keys)
+    // The checksum only counts the hits.
+    let isEachLogFound = zip(keys, logs).allSatisfy { key, log in
+      boxed.table.logIndex(of: key.span.bytes) == log
+    }
+    XCTAssertTrue(isEachLogFound && boxed.table.statistics.logCount == keys.count, shape)
     var naive: [[UInt8]: Int] = [:]
     for (number, key) in keys.enumerated() { naive[key] = number }
     return job(

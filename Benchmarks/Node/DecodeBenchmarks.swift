@@ -1,5 +1,6 @@
 import FastJSON
 import Foundation
+import XCTest
 
 @testable import MKLinePipeline
 @testable import MKNode
@@ -61,18 +62,20 @@ final class DecodeBenchmarks: NodeBenchmark {
   }
 
   /// Returns the job of decoding lines, whose checksum is the number of requests.
+  ///
+  /// The requests of the two parsers are compared before anything is timed.
   private func job(_ name: String, _ text: [UInt8]) -> Job {
     let padded: [UInt8] = text + slack
     let data = Data(text)
     let lineCount: Int = text.count { $0 == LineFeed.byte }
-    let fast: Contender = Contender("fast path") {
+    func fast(_ inspect: (borrowing RequestBatch) -> Void) -> Int {
       var parser = CanonicalRequestParser()
-      return Self.decode(text) { start, batch in
+      return Self.decode(text, inspect) { start, batch in
         parser.parse(padded.span.bytes, from: start, lineByteCountMax: .max, into: &batch)
       }
     }
-    let general: Contender = Contender("general") {
-      Self.decode(text) { start, batch in
+    func general(_ inspect: (borrowing RequestBatch) -> Void) -> Int {
+      Self.decode(text, inspect) { start, batch in
         guard let end = LineFeed.firstPosition(in: text.span.bytes, from: start) else { return nil }
         let line = text.span.bytes.extracting(0..<end)
         guard (try? GeneralRequestParser.parse(line, from: start, into: &batch)) != nil else {
@@ -81,6 +84,7 @@ final class DecodeBenchmarks: NodeBenchmark {
         return end + 1
       }
     }
+    XCTAssertTrue(Self.descriptions(fast) == Self.descriptions(general), name)
     let foundation: Contender = Contender("JSONSerialization") {
       var start: Int = 0
       var requestCount: Int = 0
@@ -93,14 +97,31 @@ final class DecodeBenchmarks: NodeBenchmark {
       return requestCount
     }
     return Job(
-      "decode  \(name)", itemCount: lineCount, byteCount: text.count, [fast, general, foundation])
+      "decode  \(name)", itemCount: lineCount, byteCount: text.count,
+      [
+        Contender("fast path") { fast { _ in } }, Contender("general") { general { _ in } },
+        foundation,
+      ])
   }
 
-  /// Decodes all lines in batches, and leaves out those for which `decode` returns nil.
+  /// Returns the requests that a parser finds, and their keys and offsets, as text.
+  private static func descriptions(_ parse: ((borrowing RequestBatch) -> Void) -> Int) -> [String] {
+    var texts: [String] = []
+    _ = parse { batch in
+      for index in 0..<batch.requests.count { texts.append("\(batch.requests[index])") }
+      for index in 0..<batch.entries.count {
+        texts.append("\(batch.entries[index].key) \(batch.entries[index].offset)")
+      }
+    }
+    return texts
+  }
+
+  /// Decodes all lines in batches, which it passes to `inspect`, and leaves out those for which `decode` returns nil.
   ///
   /// - Returns: how many requests that were.
   private static func decode(
-    _ text: [UInt8], _ decode: (Int, inout RequestBatch) -> Int?
+    _ text: [UInt8], _ inspect: (borrowing RequestBatch) -> Void,
+    _ decode: (Int, inout RequestBatch) -> Int?
   ) -> Int {
     var batch = RequestBatch()
     var position = 0
@@ -113,6 +134,7 @@ final class DecodeBenchmarks: NodeBenchmark {
           ?? LineFeed.firstPosition(in: text.span.bytes, from: position).map { $0 + 1 }
           ?? text.count
       }
+      inspect(batch)
       requestCount += batch.requests.count
     }
     return requestCount
