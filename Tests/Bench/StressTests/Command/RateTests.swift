@@ -30,12 +30,12 @@ import Testing
     #expect(page.contains("<b>\(Int(rate))</b><span>operations per second"))
   }
 
-  /// No machine makes a round trip between two processes in 200 ns.
+  /// The count is due within 4 ms, but no machine makes 20,000 round trips between two processes in 24 ms.
   @Test(arguments: ["even", "random", "bursts"])
   func everyReportShowsARateThatACountedRunMissed(pacing: String) throws {
     let folder = try TemporaryFolder()
     let run = try run(
-      "-w echo --rate 5000000 --count 500 --concurrency 1 --time-limit 600 --pacing \(pacing) "
+      "-w echo --rate 5000000 --count 20000 --concurrency 1 --time-limit 600 --pacing \(pacing) "
         + "--json r.json --report r.html", in: folder.path)
     #expect(run.status == 0, "\(run)")
     let json = try String(contentsOfFile: folder.path + "/r.json", encoding: .utf8)

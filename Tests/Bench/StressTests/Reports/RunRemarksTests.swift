@@ -92,6 +92,18 @@ import Testing
     #expect(overload.map { String($0.prefix(start?.count ?? .max)) } == start)
   }
 
+  /// At 100,000 ops/s, 2,000 operations are due in 20 ms.
+  @Test(arguments: [(0, 1900, false), (0, 2100, true), (1900, 0, true)])
+  func aBriefDelayOfTheLastStartOfACountIsNoOverload(
+    neverBegunCount: Int, dueBeyondCount: Int, isReported: Bool
+  ) {
+    let overload = run {
+      $0.options.ratePerSecond = 100_000
+      ($0.figures.neverBegunCount, $0.figures.dueBeyondCount) = (neverBegunCount, dueBeyondCount)
+    }.overload
+    #expect((overload != nil) == isReported)
+  }
+
   /// Neither a flood nor an early stop hides the overload, and a final read can miss its deadline too.
   @Test(arguments: [false, true], [false, true])
   func anOverloadIsReportedUnderEveryVerdictThatDependsOnATimeout(
