@@ -81,9 +81,17 @@ final class EmitterBenchmarks: FastJSONBenchmark {
       }
       return emitter.count
     }
+    let expected = (0..<count).map {
+      #"{"src":"n0","dest":"c12","body":{"type":"send_ok","in_reply_to":\#(number($0)),"offset":\#($0 % 10)}}\#n"#
+    }.joined()
+    for contender in [byMethods, byRuns] {
+      _ = try contender.run()
+      XCTAssertTrue(
+        emitter.bytes.withUnsafeBytes { $0.elementsEqual(expected.utf8) }, contender.name)
+    }
     try measure(
       Job(
-        "emit  send_ok", itemCount: count, byteCount: try byMethods.run().checksum,
+        "emit  send_ok", itemCount: count, byteCount: expected.utf8.count,
         [byMethods, byRuns] + foundation))
   }
 

@@ -86,7 +86,7 @@ struct Status: Codable, Equatable {
 }
 
 /// A status whose names are left to the coders' conversion from and to snake case.
-struct PlainStatus: Codable {
+struct PlainStatus: Codable, Equatable {
   let createdAt: String
   let id: Int
   let idStr: String
@@ -99,7 +99,7 @@ struct PlainStatus: Codable {
   let favorited: Bool
   let lang: String
 
-  struct User: Codable {
+  struct User: Codable, Equatable {
     let id: Int
     let name: String
     let followersCount: Int
@@ -108,13 +108,13 @@ struct PlainStatus: Codable {
     let profileImageUrl: String
   }
 
-  struct Entities: Codable {
+  struct Entities: Codable, Equatable {
     let hashtags: [String]
     let urls: [String]
     let userMentions: [Mention]
   }
 
-  struct Mention: Codable {
+  struct Mention: Codable, Equatable {
     let indices: [Int]
   }
 

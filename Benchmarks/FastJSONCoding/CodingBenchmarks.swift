@@ -1,11 +1,13 @@
 import FastJSON
 import FastJSONCoding
 import Foundation
+import XCTest
 
 /// FastJSONCoding beside JSONDecoder and JSONEncoder: the same types, the same texts, in turn.
 ///
 /// The contenders' checksums must be equal: of what is decoded, a sum over the members; of what is
-/// encoded, the count of bytes, since the order of Foundation's members is random.
+/// encoded, the count of bytes, since the order of Foundation's members is random. So FastJSONEncoder's text is
+/// also read back before anything is timed.
 final class CodingBenchmarks: FastJSONBenchmark {
   // MARK: Maelstrom's requests, one by one
 
@@ -31,6 +33,10 @@ final class CodingBenchmarks: FastJSONBenchmark {
   func testEncodeMaelstromLines() throws {
     let requests = try requests()
     let encoder = FastJSONEncoder()
+    let decoded = try requests.map {
+      try FastJSONDecoder().decode(KafkaRequest.self, from: encoder.encode($0))
+    }
+    XCTAssertTrue(decoded == requests)
     try measure(
       Job(
         "encode  Maelstrom's lines", itemCount: lines.count, byteCount: lines.joined().count,
@@ -46,20 +52,22 @@ final class CodingBenchmarks: FastJSONBenchmark {
     let requests = try requests()
     let encoder = FastJSONEncoder()
     var emitter = JSONEmitter()
+    let ours = Contender("FastJSONEncoder") {
+      emitter.removeAll()
+      for request in requests {
+        try encoder.encode(request, into: &emitter)
+        emitter.newline()
+      }
+      return emitter.count - requests.count
+    }
+    _ = try ours.run()
+    let texts = emitter.bytes.withUnsafeBytes { Array($0) }.split(separator: 0x0A)
+    let decoded = try texts.map { try FastJSONDecoder().decode(KafkaRequest.self, from: Array($0)) }
+    XCTAssertTrue(decoded == requests)
     try measure(
       Job(
         "encode  Maelstrom's lines, emitter", itemCount: lines.count,
-        byteCount: lines.joined().count,
-        [
-          Contender("FastJSONEncoder") {
-            emitter.removeAll()
-            for request in requests {
-              try encoder.encode(request, into: &emitter)
-              emitter.newline()
-            }
-            return emitter.count - requests.count
-          }, Self.foundation(requests),
-        ]))
+        byteCount: lines.joined().count, [ours, Self.foundation(requests)]))
   }
 
   private func requests() throws -> [KafkaRequest] {
@@ -151,12 +159,13 @@ final class CodingBenchmarks: FastJSONBenchmark {
         ]))
   }
 
-  private func encode<Value: Codable>(
+  private func encode<Value: Codable & Equatable>(
     _ name: String, _ text: [UInt8], _ type: Value.Type,
     _ decoder: FastJSONDecoder = FastJSONDecoder(), _ encoder: FastJSONEncoder = FastJSONEncoder(),
     _ theirs: JSONEncoder = JSONEncoder()
   ) throws {
     let value = try decoder.decode(type, from: text)
+    XCTAssertTrue(try decoder.decode(type, from: encoder.encode(value)) == value, name)
     theirs.outputFormatting.insert(.withoutEscapingSlashes)
     try measure(
       Job(
