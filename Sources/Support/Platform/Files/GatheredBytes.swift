@@ -22,7 +22,10 @@ package struct GatheredBytes {
   package var joined: [UInt8] {
     var whole: [UInt8] = []
     whole.reserveCapacity(pieces.reduce(0) { $0 + $1.byteCount })
-    for piece in pieces { whole += piece.bytes.copy }
+    for piece in pieces {
+      // SAFETY: the buffer is the span's, and is used only within the closure.
+      unsafe piece.bytes.withUnsafeBytes { unsafe whole.append(contentsOf: $0) }
+    }
     return whole
   }
 
