@@ -2,7 +2,7 @@ import FastJSON
 
 /// The naive twin: strings for keys, a dictionary of arrays for logs, replies value by value.
 ///
-/// It reads with the same scanner, so that what differs is everything but the scanning. By design, it formats
+/// It reads with `JSONScanner`, whereas the node reads these requests through its fast path. By design, it formats
 /// records at each poll.
 struct NaiveTwinNode: Contestant, ~Copyable {
   private var records: [String: [[UInt8]]] = [:]
