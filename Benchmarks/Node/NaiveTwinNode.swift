@@ -2,8 +2,8 @@ import FastJSON
 
 /// The naive twin: strings for keys, a dictionary of arrays for logs, replies value by value.
 ///
-/// It reads with `JSONScanner`, whereas the node reads these requests through its fast path. By design, it formats
-/// records at each poll.
+/// It reads with `JSONScanner`, whereas the node reads the benchmarks' requests through its fast path. By design,
+/// the twin formats records at each poll.
 struct NaiveTwinNode: Contestant, ~Copyable {
   private var records: [String: [[UInt8]]] = [:]
   private var committed: [String: Int64] = [:]

@@ -28,7 +28,7 @@ import MKPlatform
 //    shared section. Other threads see the logs between two requests, never within one.
 // 5. Records in wire form. A log stores `[offset,payload],`, so a poll is one search and one copy. Replies
 //    are emitted under the lock, because an append may move the bytes that a poll has found.
-// 6. Borrowed records. A long range of records is not copied but passed to writev(2), after the lock is
+// 6. Borrowed records. A long range of records is usually not copied but passed to writev(2), after the lock is
 //    released. This is done only for pinned bytes, which never move or change while the logs exist.
 // 7. A second thread. Under load it reads and parses the next block meanwhile. Parsing shares no state, and
 //    tickets keep executing, persisting and writing in order.
