@@ -63,7 +63,7 @@ package final class NetJournal {
   package private(set) var calls: [[Call]] = []
   /// The setup requests that precede the load: `init`, and `topology` if the workload has it.
   package private(set) var setups: [Call] = []
-  /// The messages to clients that match no request, in the order in which they were sent.
+  /// The messages to clients that certainly match no request, in the order in which they were sent.
   package private(set) var unmatchedReplies: [UnmatchedReply] = []
   /// The messages between nodes and services, in the order in which they were sent.
   package private(set) var messages: [Message] = []
@@ -99,6 +99,8 @@ package final class NetJournal {
   ///
   /// Only then does a missing message prove anything.
   package private(set) var isComplete: Bool = true
+  /// When a node or service first received a message whose sending the journal lacks.
+  package private(set) var firstUnmatchedReceiptAt: Int64?
   /// The files that cannot be read to their end, a sentence each.
   package private(set) var problems: [String] = []
 
@@ -209,6 +211,10 @@ package final class NetJournal {
       if !requests.isEmpty { calls.append(requests) }
     }
     if eventCount == 0 || lastEventID != eventCount - 1 || !problems.isEmpty { isComplete = false }
+    if !isComplete {
+      let sent: Set<Int64> = Set(messages.lazy.map(\.number))
+      firstUnmatchedReceiptAt = receipts.lazy.filter { !sent.contains($0.number) }.map(\.time).min()
+    }
     let forwardedMessages: [Message] = forwarded.messages
     if !forwardedMessages.isEmpty {
       moveFromCalls(forwardedMessages)
@@ -240,6 +246,9 @@ package final class NetJournal {
       for index in calls[worker].indices { connect(&calls[worker][index], &replies) }
     }
     for index in setups.indices { connect(&setups[index], &replies) }
+    // A client's file has each request before the receipt of its reply. Without that receipt, the request may merely
+    // be missing.
+    if !isComplete { replies = replies.filter { $0.value.receivedAt != nil } }
     unmatchedReplies += replies.compactMap { key, reply in
       reply.answeredAt.map {
         UnmatchedReply(

@@ -26,6 +26,8 @@ struct StoreWriter {
   /// The clients' lines of the history as records of `jepsen.log`.
   private(set) var logRecords = ""
   private var journals: [FressianWriter]
+  /// How many more events each file records, if it ends early.
+  private var remainingEventCounts: [Int: Int] = [:]
   private var time: Int64 = 1_000_000
   private var eventCount = 0
   private var messageCount = 0
@@ -51,8 +53,8 @@ struct StoreWriter {
       message, second: 10 + milliseconds / 1000, millisecond: milliseconds % 1000)
   }
 
-  /// Appends an operation that ends before the next begins.
-  mutating func append(_ operation: Operation) {
+  /// Appends an operation that ends before the next begins; `handler` runs after each of its requests.
+  mutating func append(_ operation: Operation, handler: (inout StoreWriter) -> Void = { _ in }) {
     line(operation, "invoke", operation.value)
     let client = "c\(operation.process + 1)"
     for (request, reply) in operation.exchanges {
@@ -60,6 +62,7 @@ struct StoreWriter {
       requestCounts[operation.process] = number
       let worker = operation.process % concurrency
       message(worker, client, operation.node, request + [("msg_id", .integer(Int64(number)))])
+      handler(&self)
       guard let reply else { continue }
       message(
         concurrency, operation.node, client, reply + [("in_reply_to", .integer(Int64(number)))],
@@ -130,19 +133,28 @@ struct StoreWriter {
     log("jepsen.util: " + fields.compactMap(\.self).joined(separator: "\t"))
   }
 
-  private mutating func message(
+  /// Appends the sending of a message to one file, and its receipt to the file `receiver`.
+  mutating func message(
     _ file: Int, _ source: String, _ destination: String,
     _ body: TestValue.Members, receiver: Int? = nil, arrives: Bool = true
   ) {
     for isSend in arrives ? [true, false] : [true] {
       time += 100_000
       let writer = isSend ? file : receiver ?? concurrency
-      journals[writer].event(
-        eventCount, at: time + Self.clock, isSend: isSend, message: messageCount, from: source,
-        to: destination, body)
+      if remainingEventCounts[writer] != 0 {
+        remainingEventCounts[writer]? -= 1
+        journals[writer].event(
+          eventCount, at: time + Self.clock, isSend: isSend, message: messageCount, from: source,
+          to: destination, body)
+      }
       eventCount += 1
     }
     messageCount += 1
+  }
+
+  /// Omits the later events of a journal file, like those that are still buffered when a run is interrupted.
+  mutating func endJournal(file: Int, afterEventCount count: Int = 0) {
+    remainingEventCounts[file] = count
   }
 
   /// Truncates the nodes' journal file, as killing a run does.

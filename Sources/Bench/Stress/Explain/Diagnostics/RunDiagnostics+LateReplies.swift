@@ -11,7 +11,7 @@ extension RunDiagnostics {
     + "Do not answer a client's request whose top-level id is lower than that of init."
 
   /// After this time, the client of a request may be gone.
-  private static let clientTimeoutNanoseconds: Int64 = 5_000_000_000
+  static let clientTimeoutNanoseconds: Int64 = 5_000_000_000
 
   /// Returns whether a request was sent before the `init` of the restart that has ended a downtime.
   func isOldRequest(_ call: Call, after downtime: Downtime) -> Bool {

@@ -84,7 +84,7 @@ extension RunDiagnostics {
         operationTypes[name] = whole
         if operation.isOK {
           made.append(whole)
-        } else if operation.calls.isEmpty {
+        } else if lastCall(of: operation) == nil {
           // Only the journal shows whether a poll or its commit has failed.
           made = [whole]
         }
@@ -119,7 +119,29 @@ extension RunDiagnostics {
 
   /// Returns the request that decided the outcome of an operation, if the journal has it.
   private func lastCall(of operation: IndexedOperation) -> Call? {
-    operation.calls.last.map { journal.calls[operation.worker][$0] }
+    guard let last: Int = operation.calls.last else { return nil }
+    let calls: [Call] = journal.calls[operation.worker]
+    let endsWithPoll: Bool =
+      last == calls.count - 1 && operation.name == .poll && operation.calls.count == 1
+    // A commit follows a successful poll, and an incomplete file can end between the two.
+    return !journal.isComplete && endsWithPoll && Self.mayHaveSucceeded(calls[last])
+      ? nil : calls[last]
+  }
+
+  /// Whether the journal has a reply to a request that is neither an error nor late.
+  private static func mayHaveSucceeded(_ call: Call) -> Bool {
+    guard let time: Int64 = call.receivedAt ?? call.answeredAt else { return false }
+    return !call.isError && time - call.sentAt < clientTimeoutNanoseconds
+  }
+
+  /// Whether a node sent a reply for which its client had stopped waiting.
+  var hasLateReplies: Bool {
+    func lacksReceipt(_ call: Call) -> Bool { call.reply != nil && call.receivedAt == nil }
+    if journal.isComplete { return journal.calls.joined().contains(where: lacksReceipt) }
+    // The receipt may merely be missing, so the history must show the timeout.
+    return index.operations.contains {
+      $0.error == .timeout && lastCall(of: $0).map(lacksReceipt) == true
+    }
   }
 
   private func journalFailures() -> [Failure] {

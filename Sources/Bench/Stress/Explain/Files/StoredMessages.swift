@@ -29,6 +29,8 @@ struct StoredMessages {
   let areNone: Bool
   /// Whether it is certain that every message arrived.
   private(set) var haveAllArrived: Bool
+  /// The time of the history after which an unfinished run's journal may lack messages of services.
+  let servicesEnd: Int64
 
   var faults: [InjectedFault] { (partitions + nodeFaults).sorted(on: \.start) }
 
@@ -52,6 +54,7 @@ struct StoredMessages {
     self.journal = journal
     areNone = journal.isComplete && journal.messages.isEmpty
     haveAllArrived = journal.isComplete
+    servicesEnd = run.isUnfinished && !journal.isComplete ? Self.endOfServices(in: journal) : .max
     let parties: [(name: NameNumber, endpoint: Endpoint)] = journal.peerNames.compactMap { name in
       Self.endpoint(journal.names.text(of: name)).map { (name, $0) }
     }
@@ -89,6 +92,23 @@ struct StoredMessages {
         fate, link: source * endpoints.count + destination, tag: UInt64(index),
         sentAt: sentAt, endedAt: endedAt)
     }
+  }
+
+  /// Returns the time of the history until which an incomplete journal has the messages of the services.
+  ///
+  /// A message is in the files of its sender and its receiver, so the first one that is in only one of them shows
+  /// that the other file has ended.
+  private static func endOfServices(in journal: NetJournal) -> Int64 {
+    let services: [NameNumber] = Services.Name.allCases.map {
+      journal.names.number(of: Array($0.rawValue.utf8))
+    }
+    var end: Int64 = journal.clock
+    for message in journal.messages
+    where services.contains(message.source) || services.contains(message.destination) {
+      end = message.sentAt
+      if message.receivedAt == nil { break }
+    }
+    return min(end, journal.firstUnmatchedReceiptAt ?? .max) - journal.clock
   }
 
   /// Returns why and when a message was lost, given the kills of its destination in order.

@@ -112,7 +112,7 @@ final class StoredRun {
   func disturbances(_ messages: StoredMessages) -> Disturbances {
     Disturbances(
       faults: messages.effectiveFaults, isNetworkDisturbed: messages.areSlow,
-      hasLateReplies: journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil },
+      hasLateReplies: diagnosticsBuilder.hasLateReplies,
       areTimeoutsOfDowntimesOmitted: true)
   }
 
