@@ -19,7 +19,9 @@ extension Bench {
   ///
   /// - Parameter deadline: the latest time until which the turn may sleep.
   mutating func turn(until deadline: Instant = .distantFuture) {
-    let start = setTime()
+    // The timeline does not advance yet, because closing a second would delay the operations that are due.
+    let start: Instant = clock.now()
+    load.advance(to: start, timeoutTime: timeoutClock.now)
     load.beginDue()
     while let event = load.nextReplayEvent() {
       apply(event)
@@ -70,12 +72,18 @@ extension Bench {
     flush(node)
   }
 
-  /// Advances the load's clock to the current time, and returns that time.
+  /// Advances the load's clock and timeline to the current time, and returns that time.
   @discardableResult
   mutating func setTime() -> Instant {
     let now = clock.now()
     load.advance(to: now, timeoutTime: timeoutClock.now)
+    closeElapsedSeconds()
     return now
+  }
+
+  /// Advances the timeline to the load's clock; an operation that ends without this would count in an earlier second.
+  mutating func closeElapsedSeconds() {
+    if load.phase != .initial, load.advanceTimeline() { isProgressDue = true }
   }
 
   /// Reads once from a node's stdout; returns whether any bytes were read.
@@ -188,15 +196,22 @@ extension Bench {
       expiredPhase = limit
     }
     if load.phase == .final { load.resumeFinal() }
-    if load.phase != .initial, load.advanceTimeline() {
-      progress.show(
-        load.timeline, outstandingCount: load.clients.outstandingCount,
-        errorCount: load.figures.errorCount)
-      samplePeakMemory()
-    }
+    reportProgressIfDue()
     checkProcesses()
     checkRestarts()
     if failFastChecker?.poll(load) == true { isStoppedEarly = true }
+  }
+
+  /// Shows the second that has just ended, if there is one, and samples the nodes' memory.
+  ///
+  /// This is separate from closing the second, so that its system calls do not delay replies that have been read.
+  mutating func reportProgressIfDue() {
+    guard isProgressDue else { return }
+    isProgressDue = false
+    progress.show(
+      load.timeline, outstandingCount: load.clients.outstandingCount,
+      errorCount: load.figures.errorCount)
+    samplePeakMemory()
   }
 
   /// The time up to which all of a node's output has been handled, by the clock of `TimeoutClock`.

@@ -22,6 +22,8 @@ package struct Bench: ~Copyable {
   var nodes: UniqueBuffer<NodeUnderTest>
   package var load: Load
   var progress: Progress
+  /// Whether a second has ended since the last progress line.
+  var isProgressDue: Bool = false
   var sleeper = Sleeper()
   var timeoutClock = TimeoutClock()
   var nextTick: Instant = 0
@@ -99,6 +101,7 @@ package struct Bench: ~Copyable {
     isCutShort =
       isInterruptedAgain || expiredPhase != nil || isStoppedEarly || load.violations.hasLostNode
     detectFloods(at: setTime(), isEndOfRun: true)
+    reportProgressIfDue()
     load.abandonAllOperations()
     checkProcesses()
     endNodes()
