@@ -120,8 +120,10 @@ struct RunComparison {
   private mutating func appendRates() {
     let kinds = Set(before.rates.keys).intersection(after.rates.keys)
     let names = kinds.subtracting(["all"]).sorted()
+    let allNames: [String] = Set(before.rates.keys).union(after.rates.keys).subtracting(["all"])
+      .sorted()
     for name in (names.count > 1 ? names : []) + ["all"] {
-      let counted = name == "all" ? names : [name]
+      let counted = name == "all" ? allNames : [name]
       append(
         name == "all" ? "ops/s" : "\(name)/s",
         inSecond: { second in counted.compactMap { second[$0] }.reduce(0, +) },

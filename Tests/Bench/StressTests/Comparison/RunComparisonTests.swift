@@ -25,14 +25,17 @@ import Testing
 
   /// Returns the result of a load, whose timeline continues through a recovery.
   ///
-  /// - Parameter tail: the milliseconds that the load lasts beyond its full seconds.
-  private func result(_ seconds: [Second], tail: UInt64 = 0, recovery: UInt64 = 0) -> String {
+  /// The operations take turns among `kinds`, and the load lasts `tail` milliseconds beyond its full seconds.
+  private func result(
+    _ seconds: [Second], kinds: [Int] = [0], tail: UInt64 = 0, recovery: UInt64 = 0
+  ) -> String {
     var run = SampleRun()
     var now: Instant = 0
     for (count, milliseconds) in seconds {
-      for _ in 0..<count {
-        run.figures.record(0, outcome: .ok, nanoseconds: milliseconds * 1_000_000, at: now)
-        run.timeline.record(0, outcome: .ok, nanoseconds: milliseconds * 1_000_000)
+      for index in 0..<count {
+        let kind = kinds[index % kinds.count]
+        run.figures.record(kind, outcome: .ok, nanoseconds: milliseconds * 1_000_000, at: now)
+        run.timeline.record(kind, outcome: .ok, nanoseconds: milliseconds * 1_000_000)
       }
       now = now + 1_000_000_000
       _ = run.timeline.advance(to: now)
@@ -60,6 +63,21 @@ import Testing
     let old = result([(100, 10), (101, 10), (99, 10), (100, 10)], tail: tail, recovery: 8)
     let new = result([(90, 12), (91, 12), (89, 12), (90, 12)], tail: tail, recovery: 8)
     for name in ["ops/s", "p50"] { #expect(try remark(on: name, old, new) == "") }
+  }
+
+  /// The second run has the same kind of operation as the first, a further one, or only another one.
+  @Test(arguments: [[0], [0, 1], [1]], [(200, ""), (101, ", noise")])
+  func theTotalRateIsTestedOnAllKinds(kinds: [Int], change: (rate: Int, remark: String)) throws {
+    let old = result([96, 100, 104].map { ($0, 10) })
+    let new = result([-4, 0, 4].map { (change.rate + $0, 10) }, kinds: kinds)
+    #expect(try remark(on: "ops/s", old, new) == change.remark[...])
+    #expect(try remark(on: "ops/s", new, old) == change.remark[...])
+  }
+
+  @Test func theRateOfAKindIsTestedOnThatKindAlone() throws {
+    let old = result([190, 200, 210].map { ($0, 10) }, kinds: [0, 1])
+    let new = result([288, 303, 318].map { ($0, 10) }, kinds: [0, 1, 2])
+    #expect(try remark(on: "send/s", old, new) == ", noise")
   }
 
   @Test func secondsWithoutOperationsCountForRatesButNotForLatencies() throws {
