@@ -136,10 +136,8 @@ import Testing
     #expect(try !blamesLostUpdate(writer))
   }
 
-  /// The calls of one file end either before the second send has completed, or after it.
-  @Test(arguments: [input, output, service], [false, true])
-  func aLostUpdateIsNamedIfAllCallsOfItsExampleAreRecorded(file: Int, areRecorded: Bool) throws {
-    var writer = try StoreWriter(concurrency: 3)
+  /// Appends two sends with a lost update; `file` ends after the second one if `areRecorded`, or else during it.
+  private func appendLostUpdate(to writer: inout StoreWriter, file: Int, areRecorded: Bool) {
     writer.append(.send("9", 70, at: 0)) {
       for id: Int64 in 0...1 { call("read", 0, id: id, in: &$0) }
       call("write", 1, id: 2, in: &$0)
@@ -154,6 +152,20 @@ import Testing
     call("read", 1, id: 5, in: &writer)
     writer.endJournal(file: file)
     for id: Int64 in 6...7 { call("read", 1, id: id, in: &writer) }
+  }
+
+  @Test(arguments: [input, output, service], [false, true])
+  func aLostUpdateIsNamedIfAllCallsOfItsExampleAreRecorded(file: Int, areRecorded: Bool) throws {
+    var writer = try StoreWriter(concurrency: 3)
+    appendLostUpdate(to: &writer, file: file, areRecorded: areRecorded)
     #expect(try blamesLostUpdate(writer) == areRecorded)
+  }
+
+  @Test(arguments: ["seq-kv", "lin-tso", "lin-kv", "n1"])
+  func anEarlierMessageWithoutAReceiptHidesNoLostUpdate(receiver: String) throws {
+    var writer = try StoreWriter(concurrency: 3)
+    writer.appendLostMessage(to: receiver)
+    appendLostUpdate(to: &writer, file: Self.input, areRecorded: true)
+    #expect(try blamesLostUpdate(writer))
   }
 }

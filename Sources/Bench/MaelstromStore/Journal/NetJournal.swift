@@ -99,8 +99,6 @@ package final class NetJournal {
   ///
   /// Only then does a missing message prove anything.
   package private(set) var isComplete: Bool = true
-  /// When a node or service first received a message whose sending the journal lacks.
-  package private(set) var firstUnmatchedReceiptAt: Int64?
   /// The files that cannot be read to their end, a sentence each.
   package private(set) var problems: [String] = []
 
@@ -211,10 +209,6 @@ package final class NetJournal {
       if !requests.isEmpty { calls.append(requests) }
     }
     if eventCount == 0 || lastEventID != eventCount - 1 || !problems.isEmpty { isComplete = false }
-    if !isComplete {
-      let sent: Set<Int64> = Set(messages.lazy.map(\.number))
-      firstUnmatchedReceiptAt = receipts.lazy.filter { !sent.contains($0.number) }.map(\.time).min()
-    }
     let forwardedMessages: [Message] = forwarded.messages
     if !forwardedMessages.isEmpty {
       moveFromCalls(forwardedMessages)

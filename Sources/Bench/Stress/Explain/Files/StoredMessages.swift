@@ -94,21 +94,30 @@ struct StoredMessages {
     }
   }
 
-  /// Returns the time of the history until which an incomplete journal has the messages of the services.
+  /// Returns the time of the history until which an incomplete journal has the messages of the key-value services.
   ///
-  /// A message is in the files of its sender and its receiver, so the first one that is in only one of them shows
-  /// that the other file has ended.
+  /// A reply without a request shows that the file of a node's output has ended. The file of a receiver has ended
+  /// if it has neither a message nor any later one. A service whose file is empty gives no evidence, and is ignored.
   private static func endOfServices(in journal: NetJournal) -> Int64 {
-    let services: [NameNumber] = Services.Name.allCases.map {
-      journal.names.number(of: Array($0.rawValue.utf8))
+    var lastReceived: [NameNumber: Int64] = [:]
+    for message in journal.messages where message.receivedAt != nil {
+      lastReceived[message.destination] = message.number
     }
-    var end: Int64 = journal.clock
-    for message in journal.messages
-    where services.contains(message.source) || services.contains(message.destination) {
-      end = message.sentAt
-      if message.receivedAt == nil { break }
+    let services: [NameNumber] = lastReceived.keys.filter { name in
+      Services.Name(rawValue: journal.names.text(of: name)).map { $0 != .timestamps } ?? false
     }
-    return min(end, journal.firstUnmatchedReceiptAt ?? .max) - journal.clock
+    var unansweredCounts: [NameNumber: Int] = [:]
+    var end: Int64 = 0
+    for message in journal.messages {
+      let isReply: Bool = services.contains(message.source)
+      guard isReply || services.contains(message.destination) else { continue }
+      end = message.sentAt - journal.clock
+      let node: NameNumber = isReply ? message.destination : message.source
+      unansweredCounts[node, default: 0] += isReply ? -1 : 1
+      let lacksRequest: Bool = unansweredCounts[node, default: 0] < 0
+      if lacksRequest || message.number > lastReceived[message.destination] ?? .min { break }
+    }
+    return end
   }
 
   /// Returns why and when a message was lost, given the kills of its destination in order.
