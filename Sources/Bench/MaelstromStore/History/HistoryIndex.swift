@@ -105,6 +105,9 @@ package struct HistoryIndex {
   /// The indices of the operations that completed with an error.
   package var failedOperations: [Int] { operations.indices.filter { operations[$0].error != nil } }
 
+  /// The operations that timed out.
+  package var timeouts: [IndexedOperation] { operations.filter { $0.error == .timeout } }
+
   /// Associates an operation with its calls.
   mutating func connect(_ number: Int, to calls: Range<Int>, of worker: Int) {
     operations[number].calls = calls

@@ -87,6 +87,11 @@ package final class NetJournal {
     ([setups] + calls).joined().filter { $0.answeredAt == nil }
   }
 
+  /// Whether the journal lacks the receipt of an answer to a request of the load.
+  package var hasAnswersWithoutReceipt: Bool {
+    calls.joined().contains { $0.reply != nil && $0.receivedAt == nil }
+  }
+
   /// The senders and receivers of `messages`, in ascending order.
   package var peerNames: [NameNumber] {
     Set(messages.map(\.source) + messages.map(\.destination)).sorted(on: \.self)
@@ -130,17 +135,8 @@ package final class NetJournal {
 
   // MARK: Reading
 
-  private struct Reply {
-    let node: NameNumber
-    var answeredAt: Int64?
-    var receivedAt: Int64?
-    /// The position of the reply as the client received it, or else as it was sent.
-    var line: Int64
-    let isError: Bool
-  }
-
   private func read() {
-    var replies: [UInt64: Reply] = [:]
+    var replies = ClientReplies()
     var receipts: [(number: Int64, time: Int64)] = []
     // The receipts of messages with a client's `src`, which are needed only if a node has sent any of those.
     var requestReceipts: [(number: Int64, time: Int64)] = []
@@ -166,22 +162,7 @@ package final class NetJournal {
             }
             return
           }
-          let key = Self.key(client, request)
-          var reply =
-            replies[key]
-            ?? Reply(
-              node: event.source, line: line, isError: event.type == KnownName.error.number)
-          // Only the first reply to a request counts.
-          if event.isSend {
-            if reply.answeredAt != nil {
-              repeatedReplies[event.source, default: []].append((event.time, line))
-            }
-            reply.answeredAt = reply.answeredAt ?? event.time
-          } else {
-            if reply.receivedAt == nil { reply.line = line }
-            reply.receivedAt = reply.receivedAt ?? event.time
-          }
-          replies[key] = reply
+          replies.record(event, to: client, request: request, at: line)
         } else if let client: UInt32 = client(event.source, cache: &clients) {
           guard event.isSend else { return requestReceipts.append((event.message, event.time)) }
           forwarded.record(fromClient: event, at: line)
@@ -235,32 +216,22 @@ package final class NetJournal {
     for message in forwarded { add(message) }
   }
 
-  private func connect(_ replies: inout [UInt64: Reply]) {
-    for worker in calls.indices {
-      for index in calls[worker].indices { connect(&calls[worker][index], &replies) }
+  private func connect(_ replies: inout ClientReplies) {
+    let rest: ClientReplies.Remainder = replies.connect(&calls, &setups)
+    for reply in rest.repeated {
+      guard let time: Int64 = reply.sentAt else { continue }
+      repeatedReplies[reply.node, default: []].append((time, reply.line))
     }
-    for index in setups.indices { connect(&setups[index], &replies) }
     // A client's file has each request before the receipt of its reply. Without that receipt, the request may merely
     // be missing.
-    if !isComplete { replies = replies.filter { $0.value.receivedAt != nil } }
-    unmatchedReplies += replies.compactMap { key, reply in
-      reply.answeredAt.map {
+    for reply in rest.unmatched where isComplete || reply.receivedAt != nil {
+      guard let time: Int64 = reply.sentAt else { continue }
+      unmatchedReplies.append(
         UnmatchedReply(
-          client: UInt32(key >> 32), node: reply.node,
-          request: Int64(Int32(truncatingIfNeeded: key)), sentAt: $0, line: reply.line)
-      }
+          client: reply.client, node: reply.node, request: reply.request, sentAt: time,
+          line: reply.line))
     }
     unmatchedReplies = unmatchedReplies.sorted(on: \.sentAt)
-  }
-
-  private func connect(_ call: inout Call, _ replies: inout [UInt64: Reply]) {
-    guard let reply = replies.removeValue(forKey: Self.key(call.client, call.number)) else {
-      return
-    }
-    call.answeredAt = reply.answeredAt
-    call.receivedAt = reply.receivedAt
-    call.reply = reply.line
-    call.isError = reply.isError
   }
 
   private func connect(_ receipts: [(number: Int64, time: Int64)]) {
@@ -280,11 +251,6 @@ package final class NetJournal {
   }
 
   // MARK: Names
-
-  /// Combines a client and a `msg_id` into one key; a client numbers its requests from 1.
-  private static func key(_ client: UInt32, _ number: Int64) -> UInt64 {
-    UInt64(client) << 32 | UInt64(UInt32(truncatingIfNeeded: number))
-  }
 
   /// Looks up the number of a client; `cache` has the result for each name, by its number.
   private func client(_ name: NameNumber, cache: inout [UInt32?]) -> UInt32? {

@@ -138,18 +138,34 @@ struct StoreWriter {
     _ file: Int, _ source: String, _ destination: String,
     _ body: TestValue.Members, receiver: Int? = nil, arrives: Bool = true
   ) {
-    for isSend in arrives ? [true, false] : [true] {
-      time += 100_000
-      let writer = isSend ? file : receiver ?? concurrency
-      if remainingEventCounts[writer] != 0 {
-        remainingEventCounts[writer]? -= 1
-        journals[writer].event(
-          eventCount, at: time + Self.clock, isSend: isSend, message: messageCount, from: source,
-          to: destination, body)
-      }
-      eventCount += 1
-    }
+    let receive = send(file, source, destination, body, receiver: receiver ?? concurrency)
+    if arrives { receive(&self) }
+  }
+
+  /// Appends the sending of a message from n0, and returns a function that appends its receipt.
+  mutating func appendMessageInFlight(_ body: TestValue.Members, to receiver: String)
+    -> (inout StoreWriter) -> Void
+  {
+    send(concurrency, "n0", receiver, body, receiver: 0)
+  }
+
+  private mutating func send(
+    _ file: Int, _ source: String, _ destination: String, _ body: TestValue.Members, receiver: Int
+  ) -> (inout StoreWriter) -> Void {
+    let message = messageCount
     messageCount += 1
+    func record(in writer: inout StoreWriter, file: Int, isSend: Bool) {
+      writer.time += 100_000
+      if writer.remainingEventCounts[file] != 0 {
+        writer.remainingEventCounts[file]? -= 1
+        writer.journals[file].event(
+          writer.eventCount, at: writer.time + Self.clock, isSend: isSend, message: message,
+          from: source, to: destination, body)
+      }
+      writer.eventCount += 1
+    }
+    record(in: &self, file: file, isSend: true)
+    return { record(in: &$0, file: receiver, isSend: false) }
   }
 
   /// Omits the later events of a journal file, like those that are still buffered when a run is interrupted.

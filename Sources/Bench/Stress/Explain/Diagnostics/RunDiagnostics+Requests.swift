@@ -136,12 +136,16 @@ extension RunDiagnostics {
 
   /// Whether a node sent a reply for which its client had stopped waiting.
   var hasLateReplies: Bool {
-    func lacksReceipt(_ call: Call) -> Bool { call.reply != nil && call.receivedAt == nil }
-    if journal.isComplete { return journal.calls.joined().contains(where: lacksReceipt) }
-    // The receipt may merely be missing, so the history must show the timeout.
-    return index.operations.contains {
-      $0.error == .timeout && lastCall(of: $0).map(lacksReceipt) == true
-    }
+    if journal.isComplete, journal.hasAnswersWithoutReceipt { return true }
+    // A client that outlives its timeout receives the reply later, and an incomplete journal can lack any receipt.
+    // So only the history shows that such a reply was late.
+    return index.timeouts.contains { lastCall(of: $0)?.reply != nil }
+  }
+
+  /// Whether any request timed out, including those that a silence or the exit of their node explains.
+  var hasTimeouts: Bool {
+    index.operations.isEmpty
+      ? journalFailures().contains { $0.kind == .timeout } : !index.timeouts.isEmpty
   }
 
   private func journalFailures() -> [Failure] {
