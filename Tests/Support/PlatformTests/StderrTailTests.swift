@@ -41,6 +41,74 @@ import Testing
     #expect(shown(["ready"] + lines + (0..<50).map { "\($0)" }, countMax: 6) == lines)
   }
 
+  // MARK: Python
+
+  private static let header = "Traceback (most recent call last):"
+  private static let thread = "Exception in thread Thread-1:"
+  private static let log = Array(repeating: "Received: {}", count: 20)
+
+  private static func traceback(_ end: String..., frameCount: Int = 12) -> [String] {
+    [header] + Array(repeating: "  File", count: frameCount) + end
+  }
+
+  @Test(arguments: [
+    traceback("KeyboardInterrupt", frameCount: 2), traceback("KeyboardInterrupt"),
+    traceback("asyncio.exceptions.CancelledError", "", "During handling", "")
+      + traceback("KeyboardInterrupt"),
+    traceback("Received: {}", "KeyboardInterrupt"), traceback(), [header], [thread],
+    [thread] + traceback(frameCount: 2),
+  ])
+  func anInterruptOrATruncatedTracebackHidesNoException(end: [String]) {
+    for (start, log) in [([], []), ([Self.thread], Self.log), ([], Self.log)] {
+      let lines = shown(start + Self.traceback("KeyError: 1") + log + end, countMax: 10)
+      #expect(lines.count <= 10 && lines.joined(separator: "|").contains("  File|KeyError: 1"))
+    }
+  }
+
+  @Test(arguments: 0...12, 0...12)
+  func anExceptionIsNamedWhereverItsTracebackBegins(frameCount: Int, laterCount: Int) {
+    let lines =
+      [Self.thread] + Self.traceback("KeyError: 1", frameCount: frameCount)
+      + Self.log.prefix(laterCount)
+    #expect(shown(lines, countMax: 10).contains("KeyError: 1"))
+  }
+
+  @Test(arguments: 0...13, ["KeyError: 1", "Exception: no leader", "AssertionError"])
+  func anotherThreadMayLogDuringATraceback(position: Int, exception: String) {
+    var lines = Self.traceback(exception)
+    lines.insert("Received: {}", at: position)
+    #expect(shown(lines + Self.log, countMax: 10).contains(exception))
+  }
+
+  @Test(arguments: [[], traceback("KeyboardInterrupt", frameCount: 1)])
+  func twoThreadsMayFailAtOnce(end: [String]) {
+    let first = [Self.thread] + Self.traceback(frameCount: 2)
+    let lines = first + [Self.thread] + Self.traceback("KeyError: 1", "KeyError: 2") + Self.log
+    #expect(shown(lines + end, countMax: 10).contains("KeyError: 1"))
+  }
+
+  @Test(arguments: [("received ", ""), ("", "\r")])
+  func aTracebackMayHaveAPrefixOrCRLF(prefix: String, suffix: String) {
+    let lines = [prefix + Self.header, "  File", "sent", "AssertionError"] + Self.log
+    #expect(shown(lines.map { $0 + suffix }, countMax: 10).joined().contains("AssertionError"))
+  }
+
+  @Test(arguments: ["KeyboardInterrupt", "asyncio.exceptions.CancelledError", "_queue.Empty"])
+  func theOnlyTracebackIsShownWhateverItNames(exception: String) {
+    let lines = Self.traceback(exception) + Self.log + ["Error: no route"]
+    #expect(shown(lines) == ["  File", exception, "…", "Error: no route"])
+  }
+
+  @Test func anExceptionAtTheExitDoesNotReplaceThatOfAThread() {
+    let first = [Self.thread] + Self.traceback("KeyError: 1", frameCount: 2)
+    let lines = first + Self.log + Self.traceback("EOFError", frameCount: 2)
+    #expect(shown(lines, countMax: 10).starts(with: first))
+  }
+
+  @Test func aLaterCrashIsShownInPlaceOfATraceback() {
+    #expect(shown(Self.traceback("KeyError: 1") + ["panic: oh"]) == ["panic: oh"])
+  }
+
   @Test func tabsAreSpaces() {
     #expect(shown(["\tmain.go:23"]) == ["    main.go:23"])
   }

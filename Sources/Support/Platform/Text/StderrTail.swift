@@ -8,50 +8,117 @@
 
 /// Selects the relevant lines from the end of a program's standard error.
 package enum StderrTail {
+  package typealias Line = ArraySlice<UInt8>
+
   /// The number of trailing bytes of the output that callers should retain.
   package static let byteCountMax = 256 << 10
   /// Longer lines are truncated.
   private static let lineByteCountMax = 4096
 
-  /// The most useful lines: the beginning of a crash report, or else the last ones.
+  /// The most useful lines: the beginning of a crash report, the end of a traceback, or else the last ones.
   package static func lines(of text: some Collection<UInt8>, countMax: Int) -> [String] {
-    let lines = text.split(separator: 0x0A, omittingEmptySubsequences: false).map { Array($0) }
-    let end = lines.last?.isEmpty ?? true ? lines.dropLast() : lines[...]
-    let last = end.suffix(countMax)
-    var crash = end.lastIndex(where: isHeadline)
-    // A crash may be reported twice: by the language runtime and by its signal handler.
-    if let second = crash {
-      crash = end[..<second].suffix(Self.gapMax).firstIndex(where: isHeadline) ?? second
-    }
-    var shown =
-      crash.map { $0 < last.startIndex ? end[$0...].prefix(countMax) : end[$0...] } ?? last
-    // Python names the cause after the stack trace, and keeps running if only a thread failed.
-    if let start: Int = end.lastIndex(of: traceback), start < last.startIndex, start > crash ?? -1 {
-      let cause: Int = end[(start + 1)...].firstIndex { $0.first != 0x20 } ?? end.endIndex - 1
-      let later: ArraySlice<[UInt8]> = end[(cause + 1)...]
-      let laterCount: Int = countMax / 4
-      shown = end[start...cause]
-      shown += later.count > laterCount ? [Array("…".utf8)] + later.suffix(laterCount) : later
-      shown = shown.suffix(countMax)
-    }
-    return shown.map { line in
+    let lines: [Line] = split(Array(text))
+    return select(from: lines, Traceback.all(in: lines), countMax: countMax).map { line in
       PrintableText.of(
         line.flatMap { $0 == 0x09 ? Array("    ".utf8) : [$0] }, byteCountMax: lineByteCountMax)
     }
   }
 
+  /// Returns whether the result of `lines(of:countMax:)` reports an exception or a panic, other than that of Ctrl-C.
+  package static func reportsException(in text: [UInt8], countMax: Int) -> Bool {
+    let lines: [Line] = split(text)
+    let tracebacks: [Traceback] = Traceback.all(in: lines)
+    return tracebacks.contains(where: \.namesException)
+      || select(from: lines, tracebacks, countMax: countMax).contains {
+        !Traceback.isHeader($0) && reportsError($0.prefix(lineByteCountMax))
+      }
+  }
+
+  /// Returns whether a line belongs to the report of an exception or a panic.
+  package static func reportsError(_ line: Line) -> Bool {
+    // JavaScript begins with the name of the error: `TypeError: …`.
+    line.prefix { $0 != 0x20 && $0 != 0x09 }.ends(with: errorSuffix)
+      || errorPhrases.contains { line.includes($0) }
+  }
+
+  private static func split(_ text: [UInt8]) -> [Line] {
+    var lines: [Line] = text.split(separator: 0x0A, omittingEmptySubsequences: false)
+    if lines.last?.isEmpty == true { lines.removeLast() }
+    return lines
+  }
+
+  private static func select(from lines: [Line], _ tracebacks: [Traceback], countMax: Int) -> [Line]
+  {
+    let crash: Int? = startOfCrash(in: lines)
+    let last: Range<Int> = lines.indices.suffix(countMax)
+    let plain: Range<Int> = crash.map { lines.indices[$0...].prefix(countMax) } ?? last
+    // Python names the cause after the stack trace, and keeps running if only a thread failed.
+    let exceptions: [Traceback] = tracebacks.filter(\.namesException)
+    guard let traceback: Traceback = exceptions.last ?? tracebacks.last else {
+      return Array(lines[plain])
+    }
+    let isLastReport: Bool = traceback.start > crash ?? -1
+    let precedesLastLines: Bool = traceback.start < last.lowerBound
+    // The plain lines can be the start of a traceback, or the report of a thread that a kill has truncated.
+    let isExceptionOmitted: Bool =
+      traceback.namesException
+      && !exceptions.contains { plain.contains($0.start) && plain.contains($0.end) }
+      && (isLastReport || crash.map { lines[$0].starts(with: threadHeadline) } == true)
+    return isLastReport && precedesLastLines || isExceptionOmitted
+      ? excerpt(of: traceback, in: lines, countMax: countMax) : Array(lines[plain])
+  }
+
+  /// Returns the end of a traceback, followed by the last lines of the log.
+  private static func excerpt(of traceback: Traceback, in lines: [Line], countMax: Int) -> [Line] {
+    let later: ArraySlice<Line> = lines[(traceback.end + 1)...]
+    let laterCount: Int = countMax / 4
+    let rest: [Line] =
+      later.count > laterCount ? [Line("…".utf8)] + later.suffix(laterCount) : Array(later)
+    return Array((lines[traceback.start...traceback.end] + rest).suffix(countMax))
+  }
+
+  private static func startOfCrash(in lines: [Line]) -> Int? {
+    guard let second: Int = lines.lastIndex(where: isHeadline) else { return nil }
+    // A crash may be reported twice: by the language runtime and by its signal handler.
+    return lines[..<second].suffix(gapMax).firstIndex(where: isHeadline) ?? second
+  }
+
   /// The maximum number of lines between those two reports.
   private static let gapMax = 8
 
-  private static func isHeadline(_ line: [UInt8]) -> Bool {
-    headlines.contains { line.starts(with: $0) } || line.firstRange(of: fatalError) != nil
+  private static func isHeadline(_ line: Line) -> Bool {
+    headlines.contains { line.starts(with: $0) } || line.includes(fatalError)
   }
 
   /// The first words of crash reports whose end lacks the cause: Go, Rust, Java and Swift.
   private static let headlines = [
     "panic: ", "fatal error: ", "thread '", "Exception in thread ", "*** Program crashed: ",
   ].map { Array($0.utf8) }
-  private static let traceback: [UInt8] = Array("Traceback (most recent call last):".utf8)
+  /// The headline that Python, too, prints before the traceback of a thread.
+  private static let threadHeadline: [UInt8] = Array("Exception in thread ".utf8)
   /// Swift prints the source location first: `main.swift:7: Fatal error: …`.
   private static let fatalError = Array(": Fatal error: ".utf8)
+  /// Phrases with which Python, Go, Rust, Java and Ruby report an uncaught error.
+  private static let errorPhrases: [[UInt8]] = [
+    "Traceback (most recent call last)", "panic: ", "fatal error: ", "panicked at ",
+    "Exception in thread ", "terminated with exception",
+  ].map { Array($0.utf8) }
+  private static let errorSuffix: [UInt8] = Array("Error:".utf8)
+}
+
+extension StderrTail.Line {
+  func ends(with bytes: [UInt8]) -> Bool { suffix(bytes.count).elementsEqual(bytes) }
+
+  /// Returns whether a phrase, which is not empty, occurs in the line. It is faster than `firstRange(of:)`.
+  fileprivate func includes(_ phrase: [UInt8]) -> Bool {
+    let bytes: Span<UInt8> = span
+    let phrase: Span<UInt8> = phrase.span
+    let first: UInt8 = phrase[0]
+    for start in bytes.indices.dropLast(phrase.count - 1) where bytes[start] == first {
+      var count: Int = 1
+      while count < phrase.count, bytes[start + count] == phrase[count] { count += 1 }
+      if count == phrase.count { return true }
+    }
+    return false
+  }
 }

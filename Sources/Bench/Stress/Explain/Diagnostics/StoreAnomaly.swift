@@ -47,7 +47,7 @@ enum StoreAnomaly: String, AnomalyKind {
       [
         Cause(
           "the node waits for another node on the other side of a partition", needs: .lostMessages),
-        Cause("the handler is blocked, or the request ends without a reply"),
+        Cause("the handler is blocked or has failed, or the request ends without a reply"),
       ]
     case .errorReply: [Cause("see the text of the error", isConclusive: true)]
     }

@@ -145,20 +145,28 @@ final class StoredRun {
   /// These are the nodes that exited or went silent, or all nodes if none did and Maelstrom has no verdict.
   var suspectNodes: [String] {
     let suspects: [String] = (log?.exits ?? []).map(\.node) + diagnosticsBuilder.silentNodeNames
-    if !suspects.isEmpty || verdict != nil { return Array(Set(suspects)).sorted() }
-    return StoreFile.names(in: "\(location.path)/node-logs").sorted().compactMap {
+    return !suspects.isEmpty || verdict != nil ? Array(Set(suspects)).sorted() : nodesWithLogs
+  }
+
+  /// The nodes that have a file in `node-logs`, in the order of their names.
+  var nodesWithLogs: [String] {
+    StoreFile.names(in: "\(location.path)/node-logs").sorted().compactMap {
       $0.hasSuffix(".log") ? String($0.dropLast(4)) : nil
     }
   }
 
-  /// Returns the last lines of a node's stderr, or the first lines of its crash report.
+  /// Returns the last lines of a node's stderr, or the lines that give the cause in its crash report.
   func lastLines(of node: String, countMax: Int) -> [String] {
+    StderrTail.lines(of: stderr(of: node), countMax: countMax)
+  }
+
+  /// Returns the end of a node's stderr; it is empty if the file cannot be read.
+  func stderr(of node: String) -> [UInt8] {
     guard !node.contains("/"),
       let file: StoreFile = try? StoreFile("\(location.path)/node-logs/\(node).log")
     else { return [] }
     let start: Int = max(file.byteCount - StderrTail.byteCountMax, 0)
-    return StderrTail.lines(
-      of: file.read(at: start, count: StderrTail.byteCountMax), countMax: countMax)
+    return file.read(at: start, count: StderrTail.byteCountMax)
   }
 
   /// How many operations were read; without a history or a log, how many the journal has.

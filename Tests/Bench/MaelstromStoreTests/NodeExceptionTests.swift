@@ -1,0 +1,94 @@
+import MKExplaining
+import Testing
+
+@testable import MKMaelstromStore
+@testable import MKStress
+
+/// After a timeout, the standard error of the nodes that report an exception is shown.
+@Suite struct NodeExceptionTests {
+  private static let ordinary = String(repeating: "received {\"type\": \"echo\"}\n", count: 30)
+  private static let interrupt = traceback("KeyboardInterrupt", frameCount: 1)
+
+  private static func traceback(_ exception: String, frameCount: Int = 8) -> String {
+    "Traceback (most recent call last):\n"
+      + String(repeating: "  File \"node.py\", line 7\n    handle()\n", count: frameCount)
+      + exception + "\n"
+  }
+
+  private static func log(with report: String) -> String { ordinary + report + ordinary }
+
+  /// Explains a run of n0 and other nodes with these logs; `warning` is a further record of `jepsen.log`.
+  private func explain(
+    _ logs: [String], hasTimeout: Bool = true, isInterrupted: Bool = false, warning: String = ""
+  ) throws -> StoreExplanation {
+    let second: StoreWriter.Operation =
+      hasTimeout ? .echo(2, type: "fail", error: ":net-timeout") : .echo(2)
+    let writer = try StoreWriter(.echo(1), second, .echo(3))
+    defer { withExtendedLifetime(writer) {} }
+    let run = try writer.read(
+      results: isInterrupted ? nil : "{:valid? true}",
+      log: LogText.head(" :workload :echo") + writer.logRecords + warning,
+      hasHistory: !isInterrupted,
+      nodeLogs: Dictionary(uniqueKeysWithValues: logs.indices.map { ("n\($0)", logs[$0]) }))
+    return StoreExplanation(run)
+  }
+
+  @Test(
+    arguments: ["KeyError: 7", "Exception: no leader", "AssertionError", "_queue.Empty"],
+    [false, true])
+  func aPythonExceptionIsNamed(exception: String, isInterrupted: Bool) throws {
+    let report = "Exception in thread Thread-1:\n" + Self.traceback(exception)
+    let explanation = try explain(
+      [Self.log(with: report) + (isInterrupted ? Self.interrupt : "")], isInterrupted: isInterrupted
+    )
+    #expect(explanation.text(columnCount: nil).contains("    handle()\n\(exception)\n"))
+    #expect(explanation.html.contains(exception))
+  }
+
+  @Test(arguments: [
+    log(with: "thread '<unnamed>' panicked at src/main.rs:7:9:\nno leader\n"),
+    log(with: "Exception in thread \"Thread-1\" java.lang.IllegalStateException: no leader\n"),
+    ordinary + "TypeError: no leader\n    at handle (node.js:7:9)\n",
+    ordinary + "#<Thread:0x1 run> terminated with exception:\nnode.rb:7: no leader\n",
+  ])
+  func onlyTheNodeWithAnExceptionIsShown(log: String) throws {
+    let excerpts = try explain([Self.ordinary, log]).stderrExcerpts
+    #expect(excerpts.map(\.node) == ["n1"] && excerpts.first?.text.contains("no leader") == true)
+  }
+
+  @Test(arguments: ["", ordinary, log(with: "thread 'gossip' started\n"), ordinary + interrupt])
+  func anOrdinaryLogIsNotShown(log: String) throws {
+    #expect(try explain([log]).stderrExcerpts.isEmpty)
+  }
+
+  @Test func anExceptionWithoutATimeoutIsNotShown() throws {
+    let log = Self.log(with: Self.traceback("KeyError: 7"))
+    #expect(try explain([log], hasTimeout: false).stderrExcerpts.isEmpty)
+  }
+
+  @Test func aFailedHandlerIsAPossibleCause() throws {
+    #expect(try explain([]).diagnostics.first?.cause.contains("has failed") == true)
+  }
+
+  /// The timeouts of a silent node are not listed, and another node's exception can be their cause.
+  @Test func anExceptionIsShownBesideASilentNode() throws {
+    let logs = [Self.ordinary, Self.ordinary, Self.log(with: Self.traceback("KeyError: 7"))]
+    let explanation = try explain(
+      logs.map { $0 + Self.interrupt }, isInterrupted: true,
+      warning: LogText.rejection(LogText.invalid("dest", #":src "n0", :dest "n9""#)))
+    #expect(explanation.diagnostics.map { $0.kind.rawValue } == ["node-not-heard"])
+    #expect(explanation.stderrExcerpts.map(\.node) == ["n0", "n2"])
+  }
+
+  @Test func theNodesOfAnInterruptedRunHideNoException() throws {
+    let logs =
+      Array(repeating: Self.ordinary, count: 7) + [Self.log(with: Self.traceback("KeyError: 7"))]
+    let explanation = try explain(logs.map { $0 + Self.interrupt }, isInterrupted: true)
+    #expect(explanation.stderrExcerpts.map(\.node) == ["n0", "n1", "n2", "n3", "n4", "n7"])
+  }
+
+  @Test(arguments: [false, true]) func fiveOfManyFailedNodesAreShown(isInterrupted: Bool) throws {
+    let logs = Array(repeating: Self.traceback("KeyError: 7"), count: 8)
+    #expect(try explain(logs, isInterrupted: isInterrupted).stderrExcerpts.count == 5)
+  }
+}
