@@ -97,7 +97,8 @@ struct StoredMessages {
   /// Returns the time of the history until which an incomplete journal has the messages of the key-value services.
   ///
   /// A reply without a request shows that the file of a node's output has ended. The file of a receiver has ended
-  /// if it has neither a message nor any later one. A service whose file is empty gives no evidence, and is ignored.
+  /// if a message to that receiver has a higher number than every message whose receipt it records.
+  /// A service whose file is empty gives no evidence, and is ignored.
   private static func endOfServices(in journal: NetJournal) -> Int64 {
     var lastReceived: [NameNumber: Int64] = [:]
     for message in journal.messages where message.receivedAt != nil {
