@@ -49,6 +49,8 @@ import Testing
     log(with: "thread '<unnamed>' panicked at src/main.rs:7:9:\nno leader\n"),
     log(with: "Exception in thread \"Thread-1\" java.lang.IllegalStateException: no leader\n"),
     ordinary + "TypeError: no leader\n    at handle (node.js:7:9)\n",
+    ordinary + "Error: no leader\n" + String(repeating: "    at handle (node.js:7:9)\n", count: 10),
+    ordinary + "handler failed: " + traceback("NotLeader: no leader"),
     ordinary + "#<Thread:0x1 run> terminated with exception:\nnode.rb:7: no leader\n",
   ])
   func onlyTheNodeWithAnExceptionIsShown(log: String) throws {
@@ -56,7 +58,10 @@ import Testing
     #expect(excerpts.map(\.node) == ["n1"] && excerpts.first?.text.contains("no leader") == true)
   }
 
-  @Test(arguments: ["", ordinary, log(with: "thread 'gossip' started\n"), ordinary + interrupt])
+  @Test(arguments: [
+    "", ordinary, log(with: "thread 'gossip' started\n"), ordinary + interrupt,
+    ordinary + "Error: key does not exist\n",
+  ])
   func anOrdinaryLogIsNotShown(log: String) throws {
     #expect(try explain([log]).stderrExcerpts.isEmpty)
   }

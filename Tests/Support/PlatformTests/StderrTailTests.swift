@@ -57,6 +57,7 @@ import Testing
       + traceback("KeyboardInterrupt"),
     traceback("Received: {}", "KeyboardInterrupt"), traceback(), [header], [thread],
     [thread] + traceback(frameCount: 2),
+    traceback("KeyboardInterrupt") + [thread] + traceback("RuntimeError: shutdown", frameCount: 2),
   ])
   func anInterruptOrATruncatedTracebackHidesNoException(end: [String]) {
     for (start, log) in [([], []), ([Self.thread], Self.log), ([], Self.log)] {
@@ -87,16 +88,20 @@ import Testing
     #expect(shown(lines + end, countMax: 10).contains("KeyError: 1"))
   }
 
-  @Test(arguments: [("received ", ""), ("", "\r")])
-  func aTracebackMayHaveAPrefixOrCRLF(prefix: String, suffix: String) {
-    let lines = [prefix + Self.header, "  File", "sent", "AssertionError"] + Self.log
-    #expect(shown(lines.map { $0 + suffix }, countMax: 10).joined().contains("AssertionError"))
+  @Test func aTracebackMayHaveCRLF() {
+    let lines = [Self.header, "  File", "sent", "AssertionError"] + Self.log
+    #expect(shown(lines.map { $0 + "\r" }, countMax: 10).contains("AssertionError\\r"))
+  }
+
+  @Test func aTracebackWithPrefixesIsOrdinaryText() {
+    let lines = (Self.traceback("KeyError: 1") + Self.log.prefix(3)).map { "[n0] " + $0 }
+    #expect(shown(lines, countMax: 10) == lines.suffix(10))
   }
 
   @Test(arguments: ["KeyboardInterrupt", "asyncio.exceptions.CancelledError", "_queue.Empty"])
   func theOnlyTracebackIsShownWhateverItNames(exception: String) {
-    let lines = Self.traceback(exception) + Self.log + ["Error: no route"]
-    #expect(shown(lines) == ["  File", exception, "…", "Error: no route"])
+    let lines = Self.traceback(exception) + Self.log + ["RPCError: no route"]
+    #expect(shown(lines) == ["  File", exception, "…", "RPCError: no route"])
   }
 
   @Test func anExceptionAtTheExitDoesNotReplaceThatOfAThread() {

@@ -6,7 +6,7 @@ import MKPlatform
 /// therefore read in chunks at a bounded rate, and is only split into lines if they are forwarded.
 package struct NodeLog: Sendable {
   /// The number of lines shown for a node that has exited, which matches Maelstrom.
-  private static let lineCountMax = 32
+  package static let lineCountMax = 32
   /// The length at which a line is truncated, so that a node cannot exhaust the bench's memory.
   private static let lineByteCountMax = 4096
 

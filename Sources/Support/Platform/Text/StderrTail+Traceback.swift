@@ -1,13 +1,13 @@
 // Python writes a traceback in pieces, so the lines of other threads can appear in it:
 //
-//     Traceback (most recent call last):        the header, possibly after other text
+//     Traceback (most recent call last):        the header
 //       File "node.py", line 19, in handle
 //     received {"src": "c1", …}                 a line of another thread
 //         offset = committed[key]
 //     KeyError: '7'                             the end
 //
-// A traceback therefore ends at the first line that begins with a usual name of an exception. If there is none
-// before the next header, it ends at the first line that is not indented.
+// A traceback therefore ends at the first line with a conventional name of an exception: one that ends in `Error` or
+// `Exception`, or `KeyboardInterrupt`. If none closely follows its frames, it ends at the first unindented line.
 
 extension StderrTail {
   /// The position of a Python traceback among the lines of a log.
@@ -18,39 +18,50 @@ extension StderrTail {
     /// Whether it is complete, and Ctrl-C did not cause it.
     let namesException: Bool
 
+    /// The maximum number of consecutive lines of other threads in a traceback.
+    private static let foreignLineCountMax: Int = 16
+
     static func all(in lines: [Line]) -> [Traceback] {
       let starts: [Int] = lines.indices.filter { isHeader(lines[$0]) }
+      // After Ctrl-C, other threads can fail because the interpreter shuts down.
+      var isInterrupted: Bool = false
       return zip(starts, starts.dropFirst() + [lines.endIndex]).map { start, next in
-        let body: ArraySlice<Line> = lines[(start + 1)..<next]
-        let end: Int? =
-          body.firstIndex(where: beginsWithUsualName) ?? body.firstIndex { $0.first != 0x20 }
+        guard let end: Int = end(of: lines[(start + 1)..<next]) else {
+          return Traceback(start: start, end: next - 1, namesException: false)
+        }
+        if lines[end].starts(with: interrupt) { isInterrupted = true }
         return Traceback(
-          start: start, end: end ?? next - 1,
-          namesException: end.map { !isInterrupt(lines[$0]) } ?? false)
+          start: start, end: end,
+          namesException: !isInterrupted && !lines[end].starts(with: cancellation))
       }
     }
 
-    static func isHeader(_ line: Line) -> Bool {
-      line.dropLast(line.last == 0x0D ? 1 : 0).ends(with: header)
+    static func isHeader(_ line: Line) -> Bool { line.starts(with: header) }
+
+    /// Returns the index of the line that names the exception, among the lines between two headers.
+    private static func end(of lines: ArraySlice<Line>) -> Int? {
+      var foreignLineCount: Int = 0
+      for index in lines.indices {
+        if beginsWithConventionalName(lines[index]) { return index }
+        foreignLineCount = lines[index].first == 0x20 ? 0 : foreignLineCount + 1
+        if foreignLineCount > foreignLineCountMax { break }
+      }
+      return lines.firstIndex { $0.first != 0x20 }
     }
 
-    private static func beginsWithUsualName(_ line: Line) -> Bool {
+    private static func beginsWithConventionalName(_ line: Line) -> Bool {
       let name: Line = line.prefix { $0 != UInt8(ascii: ":") && $0 != 0x0D }
       // A line that begins with `Error` alone is more often a message of the program.
-      return usualSuffixes.contains { name.ends(with: $0) } && !name.contains(0x20)
+      return suffixes.contains { name.ends(with: $0) } && !name.contains(0x20)
         && !name.elementsEqual("Error".utf8)
     }
 
-    private static func isInterrupt(_ line: Line) -> Bool {
-      interrupts.contains { line.starts(with: $0) }
-    }
-
     private static let header: [UInt8] = Array("Traceback (most recent call last):".utf8)
-    private static let usualSuffixes: [[UInt8]] = ["Error", "Exception", "KeyboardInterrupt"]
-      .map { Array($0.utf8) }
+    private static let suffixes: [[UInt8]] = [
+      Array("Error".utf8), Array("Exception".utf8), interrupt,
+    ]
     /// What Ctrl-C raises; under asyncio, it first cancels the main task.
-    private static let interrupts: [[UInt8]] = [
-      "KeyboardInterrupt", "asyncio.exceptions.CancelledError",
-    ].map { Array($0.utf8) }
+    private static let interrupt: [UInt8] = Array("KeyboardInterrupt".utf8)
+    private static let cancellation: [UInt8] = Array("asyncio.exceptions.CancelledError".utf8)
   }
 }

@@ -28,10 +28,13 @@ package enum StderrTail {
   package static func reportsException(in text: [UInt8], countMax: Int) -> Bool {
     let lines: [Line] = split(text)
     let tracebacks: [Traceback] = Traceback.all(in: lines)
-    return tracebacks.contains(where: \.namesException)
-      || select(from: lines, tracebacks, countMax: countMax).contains {
-        !Traceback.isHeader($0) && reportsError($0.prefix(lineByteCountMax))
-      }
+    if tracebacks.contains(where: \.namesException) { return true }
+    let shown: [Line] = select(from: lines, tracebacks, countMax: countMax)
+    return zip(shown, shown.dropFirst() + [[]]).contains { line, next in
+      // Without a stack trace, `Error: …` is an ordinary message of the program.
+      let isMessage: Bool = line.starts(with: errorSuffix) && next.first != 0x20
+      return !isMessage && !Traceback.isHeader(line) && reportsError(line.prefix(lineByteCountMax))
+    }
   }
 
   /// Returns whether a line belongs to the report of an exception or a panic.
