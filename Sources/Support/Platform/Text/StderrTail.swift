@@ -24,7 +24,9 @@ package enum StderrTail {
     }
   }
 
-  /// Returns whether the result of `lines(of:countMax:)` reports an exception or a panic, other than that of Ctrl-C.
+  /// Returns whether a log reports an exception or a panic that Ctrl-C did not cause.
+  ///
+  /// A Python traceback counts anywhere, and other reports only in the result of `lines(of:countMax:)`.
   package static func reportsException(in text: [UInt8], countMax: Int) -> Bool {
     let lines: [Line] = split(text)
     let tracebacks: [Traceback] = Traceback.all(in: lines)
