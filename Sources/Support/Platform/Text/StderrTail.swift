@@ -114,7 +114,9 @@ package enum StderrTail {
 extension StderrTail.Line {
   func ends(with bytes: [UInt8]) -> Bool { suffix(bytes.count).elementsEqual(bytes) }
 
-  /// Returns whether a phrase, which is not empty, occurs in the line. It is faster than `firstRange(of:)`.
+  /// Returns whether a phrase, which is not empty, occurs in the line.
+  ///
+  /// Every line of every log is searched, and `firstRange(of:)` is too slow for that.
   fileprivate func includes(_ phrase: [UInt8]) -> Bool {
     let bytes: Span<UInt8> = span
     let phrase: Span<UInt8> = phrase.span
