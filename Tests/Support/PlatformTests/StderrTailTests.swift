@@ -114,6 +114,40 @@ import Testing
     #expect(shown(Self.traceback("KeyError: 1") + ["panic: oh"]) == ["panic: oh"])
   }
 
+  /// An exception group with one member, which is itself a group if `depth` is above 1.
+  private static func group(_ exception: String, depth: Int = 1) -> [String] {
+    (1...depth).flatMap { level in
+      let indent = String(repeating: "  ", count: level)
+      return [
+        "\(level == 1 ? "+" : "|") Exception Group \(header)", "|   File",
+        "| ExceptionGroup: unhandled errors in a TaskGroup (1 sub-exception)", "+-+---- 1 ----",
+      ].map { indent + $0 }
+    }
+      + (traceback(exception).map { "| " + $0 } + ["+----"]).map {
+        String(repeating: "  ", count: depth + 1) + $0
+      }
+  }
+
+  @Test(arguments: ["KeyError: 1", "_queue.Empty"], [1, 2])
+  func anExceptionGroupIsATraceback(exception: String, depth: Int) {
+    let handled = Self.traceback("TimeoutError: will retry")
+    let lines = handled + [Self.thread] + Self.group(exception, depth: depth) + Self.log + Self.log
+    for countMax in [10, 32] {
+      #expect(shown(lines, countMax: countMax).contains { $0.hasSuffix("  | " + exception) })
+    }
+  }
+
+  @Test func anInterruptInAGroupHidesNoException() {
+    let lines = Self.traceback("KeyError: 1") + Self.log + Self.group("KeyboardInterrupt")
+    #expect(shown(lines, countMax: 10).contains("KeyError: 1"))
+  }
+
+  @Test(arguments: [[], group("KeyError: 1")])
+  func aSourceLineMayBeginLikeTheMarginOfAGroup(start: [String]) {
+    let lines = start + Self.traceback("    | queue.get()", "_queue.Empty") + Self.log
+    #expect(shown(lines, countMax: 10).contains("_queue.Empty"))
+  }
+
   @Test func tabsAreSpaces() {
     #expect(shown(["\tmain.go:23"]) == ["    main.go:23"])
   }

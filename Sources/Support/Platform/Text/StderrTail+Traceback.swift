@@ -8,6 +8,12 @@
 //
 // A traceback therefore ends at the first line with a conventional name of an exception: one that ends in `Error` or
 // `Exception`, or `KeyboardInterrupt`. If none closely follows its frames, it ends at the first unindented line.
+//
+// An exception group prints the traceback of each member behind a margin, which the search ignores:
+//
+//         | Traceback (most recent call last):
+//         |   File "node.py", line 5, in ask_peer
+//         | KeyError: 'n1'
 
 extension StderrTail {
   /// The position of a Python traceback among the lines of a log.
@@ -22,6 +28,7 @@ extension StderrTail {
     private static let foreignLineCountMax: Int = 16
 
     static func all(in lines: [Line]) -> [Traceback] {
+      let lines: [Line] = withoutMargins(lines)
       let starts: [Int] = lines.indices.filter { isHeader(lines[$0]) }
       // After Ctrl-C, other threads can fail because the interpreter shuts down.
       var isInterrupted: Bool = false
@@ -37,6 +44,18 @@ extension StderrTail {
     }
 
     static func isHeader(_ line: Line) -> Bool { line.starts(with: header) }
+
+    /// Removes the margin from the tracebacks whose header has one; in others, `|` can begin a line of source code.
+    private static func withoutMargins(_ lines: [Line]) -> [Line] {
+      var isInGroup: Bool = false
+      return lines.map { line in
+        let rest: Line = line.drop { $0 == 0x20 }
+        let hasMargin: Bool = rest.count < line.count && rest.starts(with: margin)
+        let text: Line = hasMargin ? rest.dropFirst(margin.count) : line
+        if isHeader(text) { isInGroup = hasMargin }
+        return isInGroup ? text : line
+      }
+    }
 
     /// Returns the index of the line that names the exception, among the lines between two headers.
     private static func end(of lines: ArraySlice<Line>) -> Int? {
@@ -57,6 +76,8 @@ extension StderrTail {
     }
 
     private static let header: [UInt8] = Array("Traceback (most recent call last):".utf8)
+    /// What follows the indentation in each line of an exception group.
+    private static let margin: [UInt8] = Array("| ".utf8)
     private static let suffixes: [[UInt8]] = [
       Array("Error".utf8), Array("Exception".utf8), interrupt,
     ]

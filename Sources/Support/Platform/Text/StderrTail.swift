@@ -103,10 +103,10 @@ package enum StderrTail {
   private static let threadHeadline: [UInt8] = Array("Exception in thread ".utf8)
   /// Swift prints the source location first: `main.swift:7: Fatal error: …`.
   private static let fatalError = Array(": Fatal error: ".utf8)
-  /// Phrases with which Python, Go, Rust, Java and Ruby report an uncaught error.
+  /// Phrases with which Python, Go, Rust, Java and Ruby report an uncaught error, and Node.js an error with a code.
   private static let errorPhrases: [[UInt8]] = [
     "Traceback (most recent call last)", "panic: ", "fatal error: ", "panicked at ",
-    "Exception in thread ", "terminated with exception",
+    "Exception in thread ", "terminated with exception", "Error [ERR_",
   ].map { Array($0.utf8) }
   private static let errorSuffix: [UInt8] = Array("Error:".utf8)
 }
