@@ -4,7 +4,7 @@ import Testing
 @testable import MKMaelstromStore
 @testable import MKStress
 
-/// After a timeout, the standard error of the nodes that report an exception is shown.
+/// After a timeout or an exit, the standard error of the nodes that report an exception is shown.
 @Suite struct NodeExceptionTests {
   private static let ordinary = String(repeating: "received {\"type\": \"echo\"}\n", count: 30)
   private static let interrupt = traceback("KeyboardInterrupt", frameCount: 1)
@@ -13,6 +13,17 @@ import Testing
     "Traceback (most recent call last):\n"
       + String(repeating: "  File \"node.py\", line 7\n    handle()\n", count: frameCount)
       + exception + "\n"
+  }
+
+  private static let groupMember = traceback("KeyError: no leader").split(separator: "\n")
+    .map { "    | \($0)\n" }.joined()
+
+  private static func javaScriptError(_ exception: String) -> String {
+    exception + "\n" + String(repeating: "    at handle (node.js:7:9)\n", count: 10)
+  }
+
+  private static func crashOfNodeJS(_ exception: String) -> String {
+    "node.js:7\n  fail();\n  ^\n\n" + javaScriptError(exception) + "\nNode.js v20.20.2\n"
   }
 
   private static func log(with report: String) -> String { ordinary + report + ordinary }
@@ -49,7 +60,9 @@ import Testing
     log(with: "thread '<unnamed>' panicked at src/main.rs:7:9:\nno leader\n"),
     log(with: "Exception in thread \"Thread-1\" java.lang.IllegalStateException: no leader\n"),
     ordinary + "TypeError: no leader\n    at handle (node.js:7:9)\n",
-    ordinary + "Error: no leader\n" + String(repeating: "    at handle (node.js:7:9)\n", count: 10),
+    ordinary + javaScriptError("Error: no leader"),
+    ordinary + javaScriptError("TypeError [ERR_INVALID_ARG_TYPE]: no leader"),
+    log(with: "  + Exception Group Traceback (most recent call last):\n" + groupMember),
     ordinary + "handler failed: " + traceback("NotLeader: no leader"),
     ordinary + "#<Thread:0x1 run> terminated with exception:\nnode.rb:7: no leader\n",
   ])
@@ -60,7 +73,8 @@ import Testing
 
   @Test(arguments: [
     "", ordinary, log(with: "thread 'gossip' started\n"), ordinary + interrupt,
-    ordinary + "Error: key does not exist\n",
+    ordinary + "Error: key does not exist\n", ordinary + "Error [n0]: key does not exist\n",
+    ordinary + "sent {\"code\": \"ERR_NO_KEY\"}\n",
   ])
   func anOrdinaryLogIsNotShown(log: String) throws {
     #expect(try explain([log]).stderrExcerpts.isEmpty)
@@ -95,5 +109,60 @@ import Testing
   @Test(arguments: [false, true]) func fiveOfManyFailedNodesAreShown(isInterrupted: Bool) throws {
     let logs = Array(repeating: Self.traceback("KeyError: 7"), count: 8)
     #expect(try explain(logs, isInterrupted: isInterrupted).stderrExcerpts.count == 5)
+  }
+
+  // MARK: Exits
+
+  /// Explains a run in which `init` has no reply; Maelstrom reports the exit of one node, unless it is interrupted.
+  private func explainStart(_ logs: [String], exited: String? = "n0") throws -> StoreExplanation {
+    var writer = try StoreWriter()
+    defer { withExtendedLifetime(writer) {} }
+    for node in logs.indices { writer.appendUnansweredInit(to: "n\(node)", from: "c\(node)") }
+    let run = try writer.read(
+      log: LogText.head(" :workload :echo") + (exited.map(LogText.exit) ?? ""), hasHistory: false,
+      nodeLogs: Dictionary(uniqueKeysWithValues: logs.indices.map { ("n\($0)", logs[$0]) }))
+    return StoreExplanation(run)
+  }
+
+  @Test(
+    arguments: [
+      "TypeError: Cannot read properties of undefined", "Error: Cannot find module",
+      "AssertionError [ERR_ASSERTION]: Expected values to be strictly equal",
+    ], ["n0", "n2", nil])
+  func theExceptionOfEachNodeThatFailsAtItsStartIsShown(exception: String, exited: String?) throws {
+    let crash = Self.crashOfNodeJS(exception)
+    let explanation = try explainStart([crash, crash, crash], exited: exited)
+    for output in [explanation.text(columnCount: nil), explanation.html] {
+      #expect(output.ranges(of: exception).count == 3 && output.ranges(of: "fail();").count == 3)
+    }
+  }
+
+  @Test func theExceptionOfAnExitMayHaveAnyName() throws {
+    let excerpts = try explainStart([Self.crashOfNodeJS("NotLeader [Error]: n1")]).stderrExcerpts
+    #expect(excerpts.first?.lines.contains("NotLeader [Error]: n1") == true)
+  }
+
+  @Test func theReportedExitIsShownBesideFiveOthers() throws {
+    let logs = Array(repeating: Self.crashOfNodeJS("TypeError: 7"), count: 8)
+    let excerpts = try explainStart(logs, exited: "n7").stderrExcerpts
+    #expect(excerpts.map(\.node) == ["n7", "n0", "n1", "n2", "n3", "n4"])
+    #expect(excerpts.allSatisfy { $0.lines.contains("TypeError: 7") })
+  }
+
+  @Test func anOrdinaryLogIsNotShownBesideAnExit() throws {
+    let excerpts = try explainStart([Self.traceback("KeyError: 7"), Self.ordinary]).stderrExcerpts
+    #expect(excerpts.map(\.node) == ["n0"])
+  }
+
+  @Test func anOrdinaryLogOfAnInterruptedStartHasTenLines() throws {
+    #expect(try explainStart([Self.ordinary], exited: nil).stderrExcerpts.first?.lines.count == 10)
+  }
+
+  /// An excerpt of 32 lines would show the thread's exception instead.
+  @Test func tenLinesThatShowTheExceptionOfAnExitAreNotExtended() throws {
+    let thread = "Exception in thread Thread-1:\n" + Self.traceback("TimeoutError")
+    let log = Self.log(with: thread) + Self.traceback("KeyError: 7")
+    let lines = try #require(explainStart([log]).stderrExcerpts.first).lines
+    #expect(lines.count == 10 && lines.last == "KeyError: 7")
   }
 }

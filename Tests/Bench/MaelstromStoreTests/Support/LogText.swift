@@ -21,6 +21,12 @@ enum LogText {
       + "\(warning)\n\tat maelstrom.process$parse_msg.invoke(process.clj:44)\n"
   }
 
+  /// The warning with which Maelstrom reports that a node has exited.
+  static func exit(of node: String) -> String {
+    "2026-12-22 14:07:28,447{GMT}\tWARN\t[jepsen test runner] jepsen.core: Test crashed!\n"
+      + "clojure.lang.ExceptionInfo: Node \(node) crashed with exit status 1. Before crashing\n"
+  }
+
   /// The warning for a message whose `party`, `source` or `dest`, does not exist.
   static func invalid(_ party: String, _ members: String) -> String {
     "java.lang.AssertionError: Assert failed: Invalid \(party) for message "
