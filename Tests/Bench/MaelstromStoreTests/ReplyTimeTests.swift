@@ -94,6 +94,57 @@ import Testing
     #expect(try last.time > #require(call.answeredAt))
   }
 
+  // MARK: Repeated replies
+
+  /// The notes of the lines that are quoted for each timeout.
+  private func notes(of explanation: StoreExplanation) -> [[String]] {
+    explanation.diagnostics.flatMap(\.explanations).map { $0.lines.map(\.note) }
+  }
+
+  @Test(arguments: [false, true])
+  func aReplyWithTheNumberOfAnAnsweredRequestIsQuoted(isInterrupted: Bool) throws {
+    var writer = try StoreWriter(.echo(1))
+    for _ in 1...2 { appendTimeout(answering: 1, to: &writer) }
+    let explanation = try explain(writer, isInterrupted: isInterrupted)
+    let expected = ["no answer", "request 1 already had a reply"]
+    try #require(notes(of: explanation) == [expected, expected])
+    let anomaly = try #require(explanation.diagnostics.first)
+    for lines in anomaly.explanations.map(\.lines) {
+      #expect((0..<1_000_000).contains(lines[1].time - lines[0].time))
+    }
+    #expect(anomaly.cause.contains("wrong") && anomaly.cause.contains("; or "))
+    #expect(anomaly.cause.contains(isInterrupted ? "is incomplete" : "Possibly"))
+    #expect(explanation.html.contains(expected[1]))
+  }
+
+  @Test func aRepeatedReplyBeforeTheRequestOrAfterItsTimeoutIsNotQuoted() throws {
+    var writer = try StoreWriter(.echo(1))
+    writer.appendMessage(Self.reply(to: 1), to: "c1")
+    writer.append(timeout) { $0.wait(seconds: 5) }
+    writer.appendMessage(Self.reply(to: 1), to: "c1")
+    #expect(try notes(of: explain(writer)) == [["no answer"]])
+  }
+
+  /// In lin-kv, a client sends its next request after one second.
+  @Test func aRepeatedReplyToALaterRequestIsNotQuoted() throws {
+    var writer = try StoreWriter()
+    writer.append(timeout) { $0.wait(seconds: 1) }
+    writer.append(.echo(2))
+    writer.appendMessage(Self.reply(to: 2), to: "c1")
+    #expect(try notes(of: explain(writer)) == [["no answer"]])
+  }
+
+  @Test func aRepeatedReplyToAnotherClientIsNotQuoted() throws {
+    var other = Operation.echo(1)
+    other.process = 1
+    var writer = try StoreWriter(other, .echo(1), concurrency: 2)
+    writer.append(timeout) {
+      $0.appendMessage(Self.reply(to: 1), to: "c2")
+      $0.wait(seconds: 5)
+    }
+    #expect(try notes(of: explain(writer)) == [["no answer"]])
+  }
+
   // MARK: Late replies
 
   /// `isReceived` is `nil` if there is no reply.

@@ -54,6 +54,15 @@ package final class NetJournal {
     package let line: Int64
   }
 
+  /// A reply to a request that already had one.
+  package struct RepeatedReply {
+    package let sentAt: Int64
+    package let line: Int64
+    /// Its `in_reply_to`.
+    package let request: Int32
+    let node: NameNumber
+  }
+
   /// The time and the position of a message.
   package typealias SentMessage = (time: Int64, line: Int64)
 
@@ -69,8 +78,8 @@ package final class NetJournal {
   package private(set) var messages: [Message] = []
   /// The last message that each node or service sent.
   package private(set) var lastSent: [NameNumber: SentMessage] = [:]
-  /// The replies of each node to requests that already had one.
-  private var repeatedReplies: [NameNumber: [SentMessage]] = [:]
+  /// The repeated replies to each client, in no particular order.
+  private var repeatedReplies: [UInt32: [RepeatedReply]] = [:]
   /// The checkers' number of each node that a client has called.
   private var nodeNumbers: [NameNumber: UInt16] = [:]
   /// When the last message of a client was sent.
@@ -220,7 +229,9 @@ package final class NetJournal {
     let rest: ClientReplies.Remainder = replies.connect(&calls, &setups)
     for reply in rest.repeated {
       guard let time: Int64 = reply.sentAt else { continue }
-      repeatedReplies[reply.node, default: []].append((time, reply.line))
+      repeatedReplies[reply.client, default: []].append(
+        RepeatedReply(
+          sentAt: time, line: reply.line, request: Int32(reply.request), node: reply.node))
     }
     // A client's file has each request before the receipt of its reply. Without that receipt, the request may merely
     // be missing.
@@ -297,10 +308,21 @@ extension NetJournal {
     for call in ([setups] + calls).joined() where call.node == node {
       consider(call.answeredAt, call.reply)
     }
-    for reply in repeatedReplies[node] ?? [] { consider(reply.time, reply.line) }
+    for reply in repeatedReplies.values.joined() where reply.node == node {
+      consider(reply.sentAt, reply.line)
+    }
     for reply in unmatchedReplies where reply.node == node { consider(reply.sentAt, reply.line) }
     for message in messages where message.source == node { consider(message.sentAt, message.line) }
     return last
+  }
+
+  /// Returns the first repeated reply to a client's earlier requests that was sent within some time after a call.
+  ///
+  /// - Complexity: O(n) in the repeated replies to that client. A report has few examples, so sorting would cost more.
+  package func repeatedReply(after call: Call, within nanoseconds: Int64) -> RepeatedReply? {
+    repeatedReplies[call.client]?.lazy
+      .filter { $0.request < call.number && (0..<nanoseconds).contains($0.sentAt - call.sentAt) }
+      .min { $0.sentAt < $1.sentAt }
   }
 
   /// The message at a position, such as that of a call's request or reply, as a line of JSON.

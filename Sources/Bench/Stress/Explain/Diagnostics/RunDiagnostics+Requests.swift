@@ -247,13 +247,33 @@ extension RunDiagnostics {
     if let example: Example = failure.call.flatMap({ misdirectedReply(to: $0, start) }) {
       return example
     }
-    let lines: [ExplainedLine] = failure.call.map { [request($0, "no answer")] } ?? []
-    if journal.isComplete { return Example(summary: "\(start).", lines: lines) }
+    let repeated: ExplainedLine? = failure.call.flatMap(repeatedReply(during:))
+    let lines: [ExplainedLine] =
+      [failure.call.map { request($0, "no answer") }, repeated].compactMap(\.self)
+    if journal.isComplete {
+      return Example(
+        summary: "\(start).", lines: lines, cause: repeated == nil ? nil : Self.causeOfRepeatedReply
+      )
+    }
     let cause: String =
       "The reply was late, or had a wrong dest or in_reply_to; or the request has no handler, or "
       + "its handler failed or is blocked. The network journal is incomplete and does not show which."
     return Example(summary: "\(start) before the timeout.", lines: lines, cause: cause)
   }
+
+  /// Returns a reply with the number of an answered request, which was sent while the client waited for this one.
+  private func repeatedReply(during call: Call) -> ExplainedLine? {
+    journal.repeatedReply(after: call, within: Self.clientTimeoutNanoseconds).flatMap { reply in
+      sentLine(
+        reply.line, at: reply.sentAt, "request \(reply.request) already had a reply",
+        marking: Self.inReplyTo)
+    }
+  }
+
+  /// The two bugs produce the same messages, so neither is proven.
+  private static let causeOfRepeatedReply: String =
+    "Possibly the reply has a wrong in_reply_to; or the node answered an earlier request twice, and "
+    + "the handler of this one waits for another node, is blocked, has failed or ends without a reply."
 
   // MARK: Errors
 

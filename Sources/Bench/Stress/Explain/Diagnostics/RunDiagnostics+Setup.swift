@@ -108,5 +108,5 @@ extension RunDiagnostics {
 
   /// The longest time that Maelstrom waits for a reply.
   private static let replyTimeoutMax: Int64 = 10_000_000_000
-  private static let inReplyTo: [JSONStep] = [.member("body"), .member("in_reply_to")]
+  static let inReplyTo: [JSONStep] = [.member("body"), .member("in_reply_to")]
 }
