@@ -113,11 +113,17 @@ import Testing
 
   // MARK: Exits
 
-  /// Explains a run in which `init` has no reply; Maelstrom reports the exit of one node, unless it is interrupted.
-  private func explainStart(_ logs: [String], exited: String? = "n0") throws -> StoreExplanation {
+  /// Explains a run whose load never began; Maelstrom reports the exit of one node, unless it is interrupted.
+  private func explainStart(
+    _ logs: [String], exited: String? = "n0", hasFirstAnswered: Bool = false
+  ) throws -> StoreExplanation {
     var writer = try StoreWriter()
     defer { withExtendedLifetime(writer) {} }
-    for node in logs.indices { writer.appendUnansweredInit(to: "n\(node)", from: "c\(node)") }
+    let reply: TestValue.Members = [("type", .string("init_ok")), ("in_reply_to", .integer(1))]
+    writer.setUp("init", reply: hasFirstAnswered ? reply : nil)
+    for node in logs.indices.dropFirst() {
+      writer.appendUnansweredInit(to: "n\(node)", from: "c\(node)")
+    }
     let run = try writer.read(
       log: LogText.head(" :workload :echo") + (exited.map(LogText.exit) ?? ""), hasHistory: false,
       nodeLogs: Dictionary(uniqueKeysWithValues: logs.indices.map { ("n\($0)", logs[$0]) }))
@@ -126,36 +132,37 @@ import Testing
 
   @Test(
     arguments: [
-      "TypeError: Cannot read properties of undefined", "Error: Cannot find module",
+      "TypeError: Cannot read properties of undefined", "NotLeader [Error]: n1",
+      "Error: Cannot find module 'x'\nRequire stack:\n- node.js",
       "AssertionError [ERR_ASSERTION]: Expected values to be strictly equal",
     ], ["n0", "n2", nil])
   func theExceptionOfEachNodeThatFailsAtItsStartIsShown(exception: String, exited: String?) throws {
     let crash = Self.crashOfNodeJS(exception)
     let explanation = try explainStart([crash, crash, crash], exited: exited)
+    let name = exception.prefix { $0 != "'" }
     for output in [explanation.text(columnCount: nil), explanation.html] {
-      #expect(output.ranges(of: exception).count == 3 && output.ranges(of: "fail();").count == 3)
+      #expect(output.ranges(of: name).count == 3 && output.ranges(of: "fail();").count == 3)
     }
-  }
-
-  @Test func theExceptionOfAnExitMayHaveAnyName() throws {
-    let excerpts = try explainStart([Self.crashOfNodeJS("NotLeader [Error]: n1")]).stderrExcerpts
-    #expect(excerpts.first?.lines.contains("NotLeader [Error]: n1") == true)
   }
 
   @Test func theReportedExitIsShownBesideFiveOthers() throws {
     let logs = Array(repeating: Self.crashOfNodeJS("TypeError: 7"), count: 8)
     let excerpts = try explainStart(logs, exited: "n7").stderrExcerpts
-    #expect(excerpts.map(\.node) == ["n7", "n0", "n1", "n2", "n3", "n4"])
+    #expect(excerpts.map(\.node) == ["n0", "n1", "n2", "n3", "n4", "n7"])
     #expect(excerpts.allSatisfy { $0.lines.contains("TypeError: 7") })
   }
 
-  @Test func anOrdinaryLogIsNotShownBesideAnExit() throws {
-    let excerpts = try explainStart([Self.traceback("KeyError: 7"), Self.ordinary]).stderrExcerpts
-    #expect(excerpts.map(\.node) == ["n0"])
+  @Test(arguments: [false, true])
+  func aNodeThatAnsweredInitIsShownBesideAnExitOnlyWithAnException(hasException: Bool) throws {
+    let crash = Self.crashOfNodeJS("TypeError: 7")
+    let logs = [hasException ? crash : Self.ordinary, crash]
+    let excerpts = try explainStart(logs, exited: "n1", hasFirstAnswered: true).stderrExcerpts
+    #expect(excerpts.map(\.node) == (hasException ? ["n1", "n0"] : ["n1"]))
   }
 
-  @Test func anOrdinaryLogOfAnInterruptedStartHasTenLines() throws {
-    #expect(try explainStart([Self.ordinary], exited: nil).stderrExcerpts.first?.lines.count == 10)
+  @Test func anOrdinaryLogOfAnInterruptedLoadHasTenLines() throws {
+    #expect(
+      try explain([Self.ordinary], isInterrupted: true).stderrExcerpts.first?.lines.count == 10)
   }
 
   /// An excerpt of 32 lines would show the thread's exception instead.

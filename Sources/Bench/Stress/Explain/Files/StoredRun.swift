@@ -144,8 +144,15 @@ final class StoredRun {
   ///
   /// These are the nodes that exited or went silent, or all nodes if none did and Maelstrom has no verdict.
   var suspectNodes: [String] {
-    let suspects: [String] = (log?.exits ?? []).map(\.node) + diagnosticsBuilder.silentNodeNames
+    let suspects: [String] = exitedNodes + diagnosticsBuilder.silentNodeNames
     return !suspects.isEmpty || verdict != nil ? Array(Set(suspects)).sorted() : nodesWithLogs
+  }
+
+  /// The nodes whose exit Maelstrom reports and, if that preceded the load, those that probably exited too.
+  private var exitedNodes: [String] {
+    let reported: [String] = (log?.exits ?? []).map(\.node)
+    if reported.isEmpty || hasBegun { return reported }
+    return reported + journal.unansweredCalls.map { journal.names.text(of: $0.node) }
   }
 
   /// The nodes that have a file in `node-logs`, in the order of their names.
