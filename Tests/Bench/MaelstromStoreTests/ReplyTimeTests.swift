@@ -14,7 +14,9 @@ import Testing
     [("type", .string("echo_ok")), ("in_reply_to", .integer(number))]
   }
 
-  private func explain(_ writer: StoreWriter, isInterrupted: Bool = false) throws
+  private func explain(
+    _ writer: StoreWriter, isInterrupted: Bool = false, workload: String = "echo"
+  ) throws
     -> StoreExplanation
   {
     var writer = writer
@@ -25,7 +27,7 @@ import Testing
     }
     let run = try writer.read(
       results: isInterrupted ? nil : "{:valid? true}",
-      log: LogText.head(" :nodes [\"n0\"]\n :workload :echo") + writer.logRecords,
+      log: LogText.head(" :nodes [\"n0\"]\n :workload :\(workload)") + writer.logRecords,
       hasHistory: !isInterrupted)
     #expect(run.journal.isComplete != isInterrupted)
     return StoreExplanation(run)
@@ -125,11 +127,20 @@ import Testing
     #expect(try notes(of: explain(writer)) == [["no answer"]])
   }
 
-  /// In lin-kv, a client sends its next request after one second.
+  @Test(arguments: ["echo", "lin-kv"])
+  func aClientOfLinKVWaitsForOneSecond(workload: String) throws {
+    var writer = try StoreWriter(.echo(1))
+    writer.append(timeout) {
+      $0.wait(seconds: 2)
+      $0.appendMessage(Self.reply(to: 1), to: "c1")
+    }
+    #expect(
+      try notes(of: explain(writer, workload: workload)).first?.count
+        == (workload == "echo" ? 2 : 1))
+  }
+
   @Test func aRepeatedReplyToALaterRequestIsNotQuoted() throws {
-    var writer = try StoreWriter()
-    writer.append(timeout) { $0.wait(seconds: 1) }
-    writer.append(.echo(2))
+    var writer = try StoreWriter(timeout, .echo(2))
     writer.appendMessage(Self.reply(to: 2), to: "c1")
     #expect(try notes(of: explain(writer)) == [["no answer"]])
   }

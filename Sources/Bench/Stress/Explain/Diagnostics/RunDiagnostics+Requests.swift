@@ -263,7 +263,8 @@ extension RunDiagnostics {
 
   /// Returns a reply with the number of an answered request, which was sent while the client waited for this one.
   private func repeatedReply(during call: Call) -> ExplainedLine? {
-    journal.repeatedReply(after: call, within: Self.clientTimeoutNanoseconds).flatMap { reply in
+    let timeout: Int64 = workload == .linKV ? Self.answerNanoseconds : Self.clientTimeoutNanoseconds
+    return journal.repeatedReply(after: call, within: timeout).flatMap { reply in
       sentLine(
         reply.line, at: reply.sentAt, "request \(reply.request) already had a reply",
         marking: Self.inReplyTo)
