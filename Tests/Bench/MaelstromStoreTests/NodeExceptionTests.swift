@@ -80,6 +80,15 @@ import Testing
     #expect(try explain([log]).stderrExcerpts.isEmpty)
   }
 
+  @Test(arguments: [
+    "  [cause]: TypeError [ERR_INVALID_ARG_TYPE]: 7\n",
+    "received \"TypeError [ERR_INVALID_ARG_TYPE]: 7\"\n",
+  ])
+  func aQuotedErrorWithACodeHidesNoException(line: String) throws {
+    let excerpts = try explain([Self.javaScriptError("TypeError: no leader") + line]).stderrExcerpts
+    #expect(excerpts.first?.lines.contains("TypeError: no leader") == true)
+  }
+
   @Test func anExceptionWithoutATimeoutIsNotShown() throws {
     let log = Self.log(with: Self.traceback("KeyError: 7"))
     #expect(try explain([log], hasTimeout: false).stderrExcerpts.isEmpty)

@@ -41,8 +41,10 @@ package enum StderrTail {
 
   /// Returns whether a line belongs to the report of an exception or a panic.
   package static func reportsError(_ line: Line) -> Bool {
-    // JavaScript begins with the name of the error: `TypeError: …`.
-    line.prefix { $0 != 0x20 && $0 != 0x09 }.ends(with: errorSuffix)
+    // JavaScript begins with the name of the error: `TypeError: …`, or with a code `TypeError [ERR_…]: …`.
+    let name: Line = line.prefix { $0 != 0x20 && $0 != 0x09 }
+    return name.ends(with: errorSuffix)
+      || name.ends(with: errorName) && line[name.endIndex...].starts(with: errorCodePrefix)
       || errorPhrases.contains { line.includes($0) }
   }
 
@@ -103,12 +105,14 @@ package enum StderrTail {
   private static let threadHeadline: [UInt8] = Array("Exception in thread ".utf8)
   /// Swift prints the source location first: `main.swift:7: Fatal error: …`.
   private static let fatalError = Array(": Fatal error: ".utf8)
-  /// Phrases with which Python, Go, Rust, Java and Ruby report an uncaught error, and Node.js an error with a code.
+  /// Phrases with which Python, Go, Rust, Java and Ruby report an uncaught error.
   private static let errorPhrases: [[UInt8]] = [
     "Traceback (most recent call last)", "panic: ", "fatal error: ", "panicked at ",
-    "Exception in thread ", "terminated with exception", "Error [ERR_",
+    "Exception in thread ", "terminated with exception",
   ].map { Array($0.utf8) }
+  private static let errorName: [UInt8] = Array("Error".utf8)
   private static let errorSuffix: [UInt8] = Array("Error:".utf8)
+  private static let errorCodePrefix: [UInt8] = Array(" [ERR_".utf8)
 }
 
 extension StderrTail.Line {
