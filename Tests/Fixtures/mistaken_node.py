@@ -25,6 +25,18 @@ class FailingHandler(Node):
         yield self.sleep(600)
 
 
+class TwoFailures(Node):
+    """Loses a thread to a KeyError, and later exits with an IndexError."""
+
+    def echo(self, body):
+        thread = threading.Thread(target=lambda: body["ehco"])
+        thread.start()
+        thread.join()
+        for _ in range(40):
+            print("waiting", file=sys.stderr)
+        return [].pop()
+
+
 class FailingRead(Node):
     """A broadcast node that exits at its first read, because a set is not JSON."""
 

@@ -26,6 +26,10 @@ import Testing
     "node.js:7\n  fail();\n  ^\n\n" + javaScriptError(exception) + "\nNode.js v20.20.2\n"
   }
 
+  private static func lines(of log: String) -> [String] {
+    log.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
+  }
+
   private static func log(with report: String) -> String { ordinary + report + ordinary }
 
   /// Explains a run of n0 and other nodes with these logs; `warning` is a further record of `jepsen.log`.
@@ -179,6 +183,6 @@ import Testing
     let thread = "Exception in thread Thread-1:\n" + Self.traceback("TimeoutError")
     let log = Self.log(with: thread) + Self.traceback("KeyError: 7")
     let lines = try #require(explainStart([log]).stderrExcerpts.first).lines
-    #expect(lines.count == 10 && lines.last == "KeyError: 7")
+    #expect(lines == ["TimeoutError", "…"] + Self.lines(of: log).suffix(10))
   }
 }

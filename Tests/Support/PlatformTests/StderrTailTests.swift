@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import MKPlatform
@@ -29,7 +30,7 @@ import Testing
     let fault = "fatal error: concurrent map writes"
     #expect(
       shown(["panic: an earlier one"] + (0..<9).map { "\($0)" } + [fault, ""] + trace)
-        == [fault, "", "goroutine 1 [running]:", "goroutine 2 [running]:"])
+        == ["panic: an earlier one", "…", fault, ""] + trace.prefix(2))
     #expect(shown(["ready", "panic: oh"]) == ["panic: oh"])
   }
 
@@ -111,7 +112,7 @@ import Testing
   }
 
   @Test func aLaterCrashIsShownInPlaceOfATraceback() {
-    #expect(shown(Self.traceback("KeyError: 1") + ["panic: oh"]) == ["panic: oh"])
+    #expect(shown(Self.traceback("KeyError: 1") + ["panic: oh"]) == ["KeyError: 1", "panic: oh"])
   }
 
   /// An exception group with one member, which is itself a group if `depth` is above 1.
@@ -150,5 +151,103 @@ import Testing
 
   @Test func tabsAreSpaces() {
     #expect(shown(["\tmain.go:23"]) == ["    main.go:23"])
+  }
+
+  // MARK: Other exceptions
+
+  /// A Python log with a short traceback for each exception, and ordinary lines between them.
+  private static func pythonLog(_ exceptions: String...) -> [String] {
+    Array(exceptions.map { traceback($0, frameCount: 2) }.joined(separator: log))
+  }
+
+  @Test func theExceptionThatEndedTheNodeFollowsThatOfAThread() {
+    let lines = [Self.thread] + Self.pythonLog("ConnectionError: 1", "IndexError: 2")
+    #expect(shown(lines, countMax: 10) == lines.prefix(10) + ["…", "IndexError: 2"])
+  }
+
+  @Test func eachMemberOfAGroupIsNamed() {
+    let lines = Self.group("KeyError: 1") + Self.traceback("OSError: 2").map { "    | " + $0 }
+    #expect(shown(lines, countMax: 14) == ["    | KeyError: 1", "…"] + lines.suffix(14))
+  }
+
+  @Test func theFirstExceptionWithEachOfFourNamesIsNamed() {
+    let lines = Self.pythonLog(
+      "AError: 1", "AError: 2", "BError: 3", "CError: 4", "BError: 5", "DError: 6", "EError: 7",
+      "FError: 8")
+    let others = ["AError: 1", "…", "BError: 3", "…", "CError: 4", "…", "DError: 6", "…"]
+    #expect(shown(lines) == others + lines.suffix(4))
+  }
+
+  @Test func theFirstOfManyPanicsIsNamed() {
+    let first = "thread '<unnamed>' panicked at src/main.rs:7:9:"
+    let later = ["thread '<unnamed>' panicked at src/main.rs:30:5:", "PoisonError"]
+    let lines = [first, "no leader"] + (1...13).flatMap { _ in Self.log + later }
+    #expect(shown(lines) == [first, "…"] + later)
+  }
+
+  @Test func anEarlierErrorOfJavaScriptIsNamedButNoMessage() {
+    let last = ["TypeError: 3", "    at f", "", "Node.js v20.20.2"]
+    let lines = ["Error: 1", "sent", "Error: 2", "    at f"] + Self.log + last
+    #expect(shown(lines) == ["Error: 2", "…"] + last)
+  }
+
+  @Test func aRepeatedExceptionIsNamedOnce() {
+    let lines = Self.pythonLog("KeyError: 1", "KeyError: 1", "KeyError: 1")
+    #expect(shown(lines) == lines.suffix(4))
+  }
+
+  @Test(arguments: ["KeyboardInterrupt", "asyncio.exceptions.CancelledError"])
+  func anInterruptIsNotNamedBesideAnException(interrupt: String) {
+    let lines = Self.pythonLog("KeyError: 1", interrupt) + Self.log
+    #expect(shown(lines) == ["  File", "KeyError: 1", "…", "Received: {}"])
+  }
+
+  /// A live run would otherwise prefer this node to one that has failed.
+  @Test func anExcerptWithoutAnErrorGainsNoLine() {
+    #expect(shown(["TypeError: handled", "    at f"] + Self.log) == Self.log.suffix(4))
+  }
+
+  /// Returns the report of an exception in one of four languages, and the index of the line that names it.
+  private static func report(language: Int, using random: inout SeededGenerator) -> ([String], Int)
+  {
+    let name = random.pick(["Key", "Index", "Type", "Value", "OS", "Range"])
+    let number = random.pick([1, 2, 3])
+    let frames = Array(repeating: "  at f", count: random.pick([1, 2, 8, 40]))
+    switch language {
+    case 0:
+      let start = (random.oneIn(2) ? [thread] : []) + [header] + frames
+      return (start + ["\(name)Error: \(number)"], start.count)
+    case 1: return (["\(name)Error: \(number)"] + frames, 0)
+    case 2: return (["thread '\(name)' panicked at main.rs:\(number):1:"] + frames, 0)
+    default: return (["Exception in thread \"main\" \(name)Exception: \(number)"] + frames, 0)
+    }
+  }
+
+  @Test(arguments: [10, 32])
+  func anExcerptIsAShortSubsequenceThatNamesTheLastException(countMax: Int) {
+    var random = SeededGenerator()
+    for _ in 0..<Effort.rounds(1000) {
+      let language = Int.random(in: 0..<4, using: &random)
+      var lines: [String] = []
+      var lastException = ""
+      for _ in 0..<Int.random(in: 1...8, using: &random) {
+        let (report, index) = Self.report(language: language, using: &random)
+        lastException = report[index]
+        lines += report
+        for _ in 0..<random.pick([0, 1, 5, 40]) { lines.append("received \(lines.count)") }
+      }
+      let excerpt = shown(lines, countMax: countMax)
+      // Each part between two marks occurs as a whole, at least one line after the part before it.
+      var rest = lines[...]
+      for part in excerpt.split(separator: "…", omittingEmptySubsequences: false) {
+        let range = rest.firstRange(of: part)
+        #expect(!part.isEmpty && range != nil, "\(excerpt)")
+        rest = rest[(range?.upperBound ?? rest.endIndex)...].dropFirst()
+      }
+      #expect(excerpt.count { $0 != "…" } <= countMax + 5)
+      if excerpt.contains(where: { StderrTail.reportsError(Array($0.utf8)[...]) }) {
+        #expect(excerpt.contains(lastException), "\(excerpt)")
+      }
+    }
   }
 }

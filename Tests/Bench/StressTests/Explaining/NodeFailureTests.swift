@@ -15,6 +15,13 @@ import Testing
     #expect(lines?.contains("KeyError: 'ehco'") == true)
   }
 
+  @Test func theExceptionOfAThreadDoesNotHideThatOfTheExit() throws {
+    let run = try MistakenRun("TwoFailures", "-w echo --count 1 --concurrency 1")
+    #expect(run.status == 1 && run.output.contains("KeyError: 'ehco'"), "\(run.output)")
+    #expect(run.output.contains("waiting … IndexError: pop from empty list"), "\(run.output)")
+    #expect(run.page.contains("IndexError: pop from empty list"))
+  }
+
   @Test(arguments: [
     ("ExitingLog", "-w kafka --concurrency 2"),
     ("ExitingLog", "-w kafka --concurrency 2 --keep-going"),
