@@ -185,4 +185,16 @@ import Testing
     let lines = try #require(explainStart([log]).stderrExcerpts.first).lines
     #expect(lines == ["TimeoutError", "…"] + Self.lines(of: log).suffix(10))
   }
+
+  /// The error is on the tenth line from the end, and its file and line precede it.
+  private static let syntaxError =
+    "node.js:3\nconst limit = ;\n              ^\n\nSyntaxError: Unexpected token ';'\n"
+    + String(repeating: "    at load (node:internal)\n", count: 7) + "\nNode.js v20.20.2\n"
+
+  @Test(arguments: ["", javaScriptError("TypeError: handled")])
+  func onlyTheReportedExitIsExtendedToTheLocationOfASyntaxError(start: String) throws {
+    let log = start + Self.syntaxError
+    let excerpts = try explainStart([log, Self.syntaxError]).stderrExcerpts
+    #expect(excerpts.map(\.lines) == [Self.lines(of: log), Self.lines(of: log).suffix(10)])
+  }
 }
