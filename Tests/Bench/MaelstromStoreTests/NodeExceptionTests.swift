@@ -127,11 +127,14 @@ import Testing
   // MARK: Exits
 
   /// Explains a run whose load never began; Maelstrom reports the exit of one node, unless it is interrupted.
+  ///
+  /// An interrupt also leaves the files of the journal empty.
   private func explainStart(
     _ logs: [String], exited: String? = "n0", hasFirstAnswered: Bool = false
   ) throws -> StoreExplanation {
     var writer = try StoreWriter()
     defer { withExtendedLifetime(writer) {} }
+    if exited == nil { for file in 0...1 { writer.endJournal(file: file) } }
     let reply: TestValue.Members = [("type", .string("init_ok")), ("in_reply_to", .integer(1))]
     writer.setUp("init", reply: hasFirstAnswered ? reply : nil)
     for node in logs.indices.dropFirst() {
@@ -196,5 +199,30 @@ import Testing
     let log = start + Self.syntaxError
     let excerpts = try explainStart([log, Self.syntaxError]).stderrExcerpts
     #expect(excerpts.map(\.lines) == [Self.lines(of: log), Self.lines(of: log).suffix(10)])
+  }
+
+  // MARK: Ctrl-C before the load
+
+  @Test func theVerdictAfterAnEarlyInterruptIsUnknown() throws {
+    let explanation = try explainStart(["", Self.crashOfNodeJS("TypeError: 7")], exited: nil)
+    #expect(explanation.stderrExcerpts.map(\.node) == ["n1"])
+    #expect(explanation.comparison.verdict == .unknown && explanation.anomalies.isEmpty)
+  }
+
+  @Test func anEarlyInterruptWithEmptyLogsHasNothingToExplain() {
+    let error = #expect(throws: StoreError.self) { try explainStart(["", ""], exited: nil) }
+    #expect(error?.description.contains("has no operations") == true)
+  }
+
+  /// The first run has an empty history, and the second would be invalid if it were judged.
+  @Test(arguments: [
+    (true, ""), (false, LogText.exit(of: "n0").replacing("Test crashed!", with: "Error!")),
+  ])
+  func aLogAloneMakesNoOtherRunReadable(hasHistory: Bool, warning: String) throws {
+    let writer = try StoreWriter()
+    #expect(throws: StoreError.self) {
+      try writer.read(
+        log: LogText.head() + warning, hasHistory: hasHistory, nodeLogs: ["n0": Self.ordinary])
+    }
   }
 }
