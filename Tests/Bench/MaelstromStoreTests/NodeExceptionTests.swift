@@ -225,4 +225,18 @@ import Testing
         log: LogText.head() + warning, hasHistory: hasHistory, nodeLogs: ["n0": Self.ordinary])
     }
   }
+
+  // MARK: Topology
+
+  @Test(arguments: [false, true])
+  func aNodeThatLeavesTopologyUnansweredMayHaveExitedOnlyBesideAnExit(hasExit: Bool) throws {
+    var writer = try StoreWriter()
+    writer.setUp("init", reply: [("type", .string("init_ok")), ("in_reply_to", .integer(1))])
+    writer.message(0, "c1", "n0", [("type", .string("topology")), ("msg_id", .integer(1))])
+    let log = hasExit ? LogText.head() + LogText.exit(of: "n1") : nil
+    let anomaly = try #require(writer.read(log: log, hasHistory: false).diagnostics.last)
+    #expect(anomaly.explanations.map(\.summary) == ["n0 did not answer topology."])
+    #expect(anomaly.cause.contains("topology has no handler, or its handler has failed or waits"))
+    #expect(anomaly.cause.contains("the node exited too") == hasExit)
+  }
 }
