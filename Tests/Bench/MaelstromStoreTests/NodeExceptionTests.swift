@@ -214,16 +214,22 @@ import Testing
     #expect(error?.description.contains("has no operations") == true)
   }
 
-  /// The first run has an empty history, and the second would be invalid if it were judged.
-  @Test(arguments: [
-    (true, ""), (false, LogText.exit(of: "n0").replacing("Test crashed!", with: "Error!")),
-  ])
-  func aLogAloneMakesNoOtherRunReadable(hasHistory: Bool, warning: String) throws {
+  @Test func theLogOfANodeHidesNoDamageToTheHistory() throws {
     let writer = try StoreWriter()
-    #expect(throws: StoreError.self) {
-      try writer.read(
-        log: LogText.head() + warning, hasHistory: hasHistory, nodeLogs: ["n0": Self.ordinary])
+    let error = #expect(throws: StoreError.self) {
+      try writer.read(log: LogText.head(), nodeLogs: ["n0": Self.ordinary])
     }
+    #expect(error?.description.hasSuffix("history.edn is empty.") == true)
+  }
+
+  /// Judging such a run would change the exit status to that of an invalid one.
+  @Test func anExitWithoutACrashOfTheTestIsNoEarlyInterrupt() throws {
+    let writer = try StoreWriter()
+    let log = LogText.head() + LogText.exit(of: "n0").replacing("Test crashed!", with: "Error!")
+    let error = #expect(throws: StoreError.self) {
+      try writer.read(log: log, hasHistory: false, nodeLogs: ["n0": Self.ordinary])
+    }
+    #expect(error?.description.contains("has no operations") == true)
   }
 
   // MARK: Topology
